@@ -44,7 +44,10 @@ function closingQuote(text: string, from: number, line: number): number {
   }
 }
 
-/** Parses records with any line endings. A quote is only special at the start of a cell, after optional spaces. */
+/**
+ * Parses records with any line endings. A quote is only special at the start of a cell, after optional spaces.
+ * csv-parse allows those spaces only if it also trims unquoted cells, which would change values.
+ */
 export function* csvRecords(text: string, separator: string): Generator<CsvRecord> {
   const plainEnd = new RegExp(`[\r\n${separator}]`, 'g');
   const opening = / *"/y;

@@ -1,3 +1,5 @@
+import { parse } from 'csv-parse/sync';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { csvLine, csvRecords } from '@/lib/base/csv';
 
@@ -24,4 +26,18 @@ test('parses records with their line numbers, for any line ending and quoting', 
     { cells: ['last', ''], line: 5 },
   ]);
   expect(() => [...csvRecords('a\n"b\nc', ',')]).toThrow('a quote is not closed');
+});
+
+test('csv-parse reads the same cells from the lines that we write', async () => {
+  const cell = fc.string({ unit: fc.constantFrom(...'a值 ,;"\t\r\n') }).map((text) => `x${text}`);
+  const isSame = fc.property(fc.array(fc.array(cell, { minLength: 1 })), (rows) => {
+    const text = rows.map(csvLine).join('');
+    expect(parse(text, { relax_column_count: true })).toEqual(rows);
+    expect([...csvRecords(text, ',')].map(({ cells }) => cells)).toEqual(rows);
+  });
+  await fc.assert(isSame);
+});
+
+test('keeps the spaces of unquoted cells, and ignores those around quotes', () => {
+  expect([...csvRecords(' a , "b,c" ,5"', ',')]).toEqual([{ cells: [' a ', 'b,c', '5"'], line: 1 }]);
 });
