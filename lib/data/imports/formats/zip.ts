@@ -6,8 +6,8 @@ import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 import { manifestName, parseManifest, znodeOfFile } from '../zip-export/manifest';
 
-// Zip files need three libraries. yauzl reads foreign ones without trusting their sizes, yazl writes those above 4 GB,
-// and fflate packs both in the browser and on the server.
+// Zip files need three libraries. yauzl reads foreign ones without trusting their sizes, yazl writes ours,
+// and fflate packs and unpacks in the browser.
 
 /** Imports a zip, such as a Solr configuration set: each file becomes a znode with a value, and each folder a parent. */
 

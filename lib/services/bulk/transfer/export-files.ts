@@ -1,5 +1,6 @@
 import 'server-only';
-import { Zip, ZipDeflate } from 'fflate';
+import { once } from 'node:events';
+import { ZipFile } from 'yazl';
 import { ApiError } from '@/lib/api/errors';
 import { jobNodesMax } from '@/lib/api/jobs';
 import type { LeftOutZnode } from '@/lib/api/transfer';
@@ -50,28 +51,25 @@ export async function exportFiles(
   emit: (part: Uint8Array) => Promise<void>,
 ): Promise<void> {
   const { root } = content;
-  let parts: Uint8Array[] = [];
+  const zip = new ZipFile();
+  const parts: Uint8Array[] = [];
+  zip.outputStream.on('data', (part: Buffer) => parts.push(part));
   let bytes = 0;
   const send = async (): Promise<void> => {
-    const ready = parts;
-    parts = [];
-    for (const part of ready) {
+    for (const part of parts.splice(0)) {
       bytes += part.byteLength;
       if (bytes > bytesMax) throw tooMany(`${bytesMax} bytes`);
-      if (part.byteLength > 0) await emit(part);
+      await emit(part);
     }
   };
-  const zip = new Zip((error, part) => {
-    if (error !== null) throw error;
-    parts.push(part);
-  });
   const written: string[] = [];
-  // Folders are deflated too, because Java rejects uncompressed entries whose size follows their data.
-  const add = ([name, data]: ZipEntry): void => {
+  // yazl queues entries without a limit, so each one is written before the next is added.
+  const add = async ([name, data]: ZipEntry): Promise<void> => {
     if (written.push(name) > filesMax) throw tooMany(`${filesMax} files`);
-    const file = new ZipDeflate(name);
-    zip.add(file);
-    file.push(data, true);
+    const output = once(zip.outputStream, 'data');
+    if (name.endsWith('/')) zip.addEmptyDirectory(name);
+    else zip.addBuffer(Buffer.from(data), name);
+    await output;
   };
   const names = new FileNames();
   const leftOut: LeftOutZnode[] = [];
@@ -80,7 +78,7 @@ export async function exportFiles(
     for (const node of found) {
       const path = pathSuffix(root, node.path);
       const why = reasonToLeaveOut(node);
-      if (why === undefined) for (const entry of entriesOf(names.fileOf(path), node)) add(entry);
+      if (why === undefined) for (const entry of entriesOf(names.fileOf(path), node)) await add(entry);
       else if (why === 'ephemeral') content.noteLeftOut({ path: node.path, why }, node.data?.byteLength ?? 0);
       else if (leftOut.push({ path: path || '/', why }) > jobNodesMax)
         throw tooMany(`the names of ${jobNodesMax} unreadable znodes`);
@@ -92,8 +90,10 @@ export async function exportFiles(
   const coversOnly = content.coversOnly();
   if (names.renamed.size > 0 || leftOut.length > 0 || coversOnly !== undefined || !isReadAsWritten(written)) {
     const renamed = Object.fromEntries(names.renamed);
-    add([manifestName, Buffer.from(manifestText({ coversOnly, leftOut, renamed }))]);
+    await add([manifestName, Buffer.from(manifestText({ coversOnly, leftOut, renamed }))]);
   }
+  const ended = once(zip.outputStream, 'end');
   zip.end();
+  await ended;
   await send();
 }
