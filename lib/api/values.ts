@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** POST /zstd decompresses a value for a page, because the page's security policy forbids the WebAssembly decoder. */
+/** POST /zstd decompresses a value for a page, because browsers have no decoder for Zstandard. */
 const base64 = z.base64().max(8 * 1_048_576);
 
 export const zstdRequest = z.object({ data: base64 });

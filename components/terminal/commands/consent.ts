@@ -7,6 +7,7 @@ import type { StoredChange } from '@/lib/data/editing/review/stored-change';
 import { pathError } from '@/lib/protocol/path';
 import { readAdvice } from '@/lib/queries/advice';
 import { pagePaths } from '@/lib/queries/paths';
+import { unpackOnServer } from '@/lib/queries/values';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type TerminalNote } from './context';
 import { throwIfFailed } from './output';
 
@@ -43,7 +44,7 @@ export async function review(
   if (cluster.refusesChanges !== null || pathError(path) !== null) return noAdvice;
   const { problem, ...shown } =
     'after' in change
-      ? await (await import('@/lib/data/editing/review/stored-change')).reviewStored(change)
+      ? await (await import('@/lib/data/editing/review/stored-change')).reviewStored(change, unpackOnServer)
       : { ...change, problem: null };
   const advice = {
     ...(await readAdvice(send, [write])),

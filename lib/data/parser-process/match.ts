@@ -7,10 +7,10 @@ import { StoredText } from '@/lib/data/formats/stored-text';
 import { hasSecretBytes } from '@/lib/data/formats/without-secrets';
 import { nodeName } from '@/lib/protocol/path';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
-import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
 import { simpleTextOf } from './simple-text';
 import { SpellingFilter } from './spelling-filter';
+import { readValueWithZstd } from './zstd';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
 
@@ -103,7 +103,7 @@ export class Matcher {
     const isLegacy = !mayFindMixedText(this.needle) && legacyTextOf(data) !== null;
     const asStored = isLegacy ? null : this.excerptIn(stored);
     if (asStored !== null && schema === null && !this.hidesSecrets) return this.withExcerpt(path, asStored);
-    const { text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
+    const { text, stuck } = await readValueWithZstd(data, { path, schema, bytesMax: unpackedBytesMax });
     if (text === null) {
       const match = this.withExcerpt(path, asStored && this.excerptInBytes(path, data, stored));
       return stuck === null ? match : asUnparsed(match);

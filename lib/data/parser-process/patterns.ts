@@ -11,7 +11,6 @@ import {
 } from '@/lib/data/formats/stored-text';
 import type { Encoding, Schema } from '@/lib/data/values/decoded-value';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
-import { readValue } from '@/lib/data/values/read';
 import { nodeName } from '@/lib/protocol/path';
 import {
   asUnparsed,
@@ -23,6 +22,7 @@ import {
   type SearchCriteria,
 } from './match';
 import { simpleTextOf } from './simple-text';
+import { readValueWithZstd } from './zstd';
 
 /** Finds users' patterns. A preview and the replacement that follows it use the same matches. */
 
@@ -82,7 +82,7 @@ export async function textsOf(
   }
   let stuck = null;
   if (text === undefined)
-    ({ text, stuck } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax }));
+    ({ text, stuck } = await readValueWithZstd(data, { path, schema, bytesMax: unpackedBytesMax }));
   if (text === null) return { texts: [stored], encoding: null, isUnparsed: stuck !== null };
   const decoded = withoutBom(text);
   if (decoded !== stored.source) return { texts: [new StoredText(decoded, options), stored], encoding: null };

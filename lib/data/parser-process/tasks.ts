@@ -1,3 +1,4 @@
+import type { StoredChange } from '@/lib/data/editing/review/stored-change';
 import type { ExpectedValue } from '@/lib/api/checks';
 import type { ComparisonRules } from '@/lib/api/comparisons';
 import type { planZnodeSync } from '@/lib/data/compare/plan';
@@ -73,22 +74,22 @@ export const tasks = {
   },
 
   async decode(set: Uint8Array | null) {
-    const { readValue } = await import('@/lib/data/values/read');
+    const { readValueWithZstd } = await import('./zstd');
     const schemaOf = await schemasIn(set);
     return async ({ data, message, ...options }: StoredValue & { readonly bytesMax?: number }) => {
-      const { text, form, layers } = await readValue(data, { ...options, schema: schemaOf(message) });
+      const { text, form, layers } = await readValueWithZstd(data, { ...options, schema: schemaOf(message) });
       return { text, form, packings: layers.map(({ packing }) => packing) };
     };
   },
 
   async preview(set: Uint8Array | null) {
-    const { readValue } = await import('@/lib/data/values/read');
+    const { readValueWithZstd } = await import('./zstd');
     const { previewWithoutSecrets } = await import('@/lib/data/formats/without-secrets');
     const { valuePreview } = await import('@/lib/data/formats/change-preview');
     const schemaOf = await schemasIn(set);
     return async ({ before, after, message, hidesSecrets, ...options }: PreviewedChange) => {
       const textOf = async (data: PreviewedChange['before']) => {
-        const text = data && (await readValue(data, { ...options, schema: schemaOf(message) })).text;
+        const text = data && (await readValueWithZstd(data, { ...options, schema: schemaOf(message) })).text;
         return typeof text === 'string' ? Buffer.from(text) : data;
       };
       const old = await textOf(before);
@@ -124,11 +125,15 @@ export const tasks = {
   },
 
   async review(_: null) {
-    return (await import('@/lib/data/editing/review/stored-change')).reviewStored;
+    const { reviewStored } = await import('@/lib/data/editing/review/stored-change');
+    const { unpackZstd } = await import('./zstd');
+    return (change: StoredChange) => reviewStored(change, unpackZstd);
   },
 
   async brokenFormat(_: null) {
-    return (await import('@/lib/data/editing/review/stored-change')).brokenFormat;
+    const { brokenFormat } = await import('@/lib/data/editing/review/stored-change');
+    const { unpackZstd } = await import('./zstd');
+    return (change: StoredChange) => brokenFormat(change, unpackZstd);
   },
 
   async checkValue(_: null) {
@@ -139,7 +144,7 @@ export const tasks = {
 
   /** Returns base64, or null if the bytes are not Zstandard or unpack to too much. */
   async unpackZstd(_: null) {
-    const { unpackZstd } = await import('@/lib/data/values/zstd');
+    const { unpackZstd } = await import('./zstd');
     const { unpackedBytesMax } = await import('@/lib/data/values/decoded-value');
     return (data: Uint8Array) =>
       unpackZstd(data, unpackedBytesMax).then(

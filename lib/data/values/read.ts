@@ -46,6 +46,7 @@ export interface ReadValueOptions {
   /** The format that the user chose. */
   readonly form?: ValueForm | null;
   readonly bytesMax?: number;
+  /** Without it, a value that is packed with Zstandard stays packed. */
   readonly zstd?: UnpackZstd;
   /** The message type that users assigned to this path. */
   readonly schema?: Schema | null;

@@ -4,12 +4,12 @@ import { decodeText, encodeText, fromBase64, isBase64, sameBytes, toBase64 } fro
 import { deflateKind, deflateLike, inflate } from './deflate';
 import { isJavaText, packJavaText, unpackJavaText } from './java/text';
 import { isLz4, unpackLz4 } from './lz4';
-import { attempt, unpackedBytesMax, type Layer, type Packing } from './decoded-value';
+import { attempt, unpackedBytesMax, ValueFormatError, type Layer, type Packing } from './decoded-value';
 import { isPulsarPacked, pulsarLike, unpackPulsar } from './pulsar-packing';
 import { isQueueItem, packQueueItem, unpackQueueItem } from './queue-item';
 import { isSnappy, unpackSnappy } from './snappy';
 import { isZip, startsLikeZip, unpackZip, zipLike } from './zip';
-import { isZstd, unpackZstd, type UnpackZstd } from './zstd';
+import { isZstd, type UnpackZstd } from './zstd';
 
 const layersMax = 6;
 
@@ -24,10 +24,12 @@ interface Step extends Layer {
   readonly bytesMax: number;
 }
 
+const withoutZstd: UnpackZstd = () => Promise.reject(new ValueFormatError('no decoder for Zstandard'));
+
 export async function unpack(
   stored: Uint8Array,
   bytesMax = unpackedBytesMax,
-  zstd: UnpackZstd = unpackZstd,
+  zstd: UnpackZstd = withoutZstd,
 ): Promise<Unpacked> {
   const steps = unpacking(stored, bytesMax);
   let step = steps.next();
@@ -35,7 +37,7 @@ export async function unpack(
   return step.value;
 }
 
-/** Returns null if a layer may need the decoder of Zstandard, which loads asynchronously. */
+/** Returns null if a layer may need the decoder of Zstandard, which is asynchronous. */
 export function unpackSync(stored: Uint8Array, bytesMax: number): Unpacked | null {
   const steps = unpacking(stored, bytesMax);
   let step = steps.next();

@@ -3,6 +3,7 @@ import { valuePreview } from '@/lib/data/formats/change-preview';
 import { isEncoding } from '@/lib/data/values/decoded-value';
 import { encodingName } from '@/lib/data/values/encodings';
 import { readValue } from '@/lib/data/values/read';
+import type { UnpackZstd } from '@/lib/data/values/zstd';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
 import { summarize, type SignedSummary } from './summary';
@@ -16,9 +17,9 @@ export interface StoredChange {
 
 const unpackedBytesMax = 1_048_576;
 
-const readBoth = ({ path, before, after }: StoredChange) =>
+const readBoth = ({ path, before, after }: StoredChange, zstd: UnpackZstd) =>
   Promise.all(
-    [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax })),
+    [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax, zstd })),
   );
 
 type ReadValue = Awaited<ReturnType<typeof readBoth>>[number];
@@ -47,8 +48,8 @@ function syntaxOf(path: string, from: string | null, to: string): string {
 }
 
 /** The name of the format that the new value breaks, unless the old one did too. */
-export async function brokenFormat(change: StoredChange): Promise<string | null> {
-  const [from = null, to = null] = (await readBoth(change)).map(textOf);
+export async function brokenFormat(change: StoredChange, zstd: UnpackZstd): Promise<string | null> {
+  const [from = null, to = null] = (await readBoth(change, zstd)).map(textOf);
   if (to === null) return null;
   const shape = intendedShape(to, from);
   const syntax = syntaxOf(change.path, from, to);
@@ -59,12 +60,11 @@ export async function brokenFormat(change: StoredChange): Promise<string | null>
 }
 
 /** Summarizes and checks a value that is written without the editor. */
-export async function reviewStored({
-  path,
-  before,
-  after,
-}: StoredChange): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
-  const [old, now] = await readBoth({ path, before, after });
+export async function reviewStored(
+  { path, before, after }: StoredChange,
+  zstd: UnpackZstd,
+): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
+  const [old, now] = await readBoth({ path, before, after }, zstd);
   const from = old?.text ?? null;
   const to = now?.text ?? null;
   const isText = to !== null && textOf(now) !== null;

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { reviewStored } from '@/lib/data/editing/review/stored-change';
+import { unpackZstd } from '@/lib/data/parser-process/zstd';
 import { encodeAs } from '@/lib/data/values/encodings';
 
 const gbk = (text: string) => encodeAs(text, 'gb18030')!;
 
 async function linesOf(before: Uint8Array, after: Uint8Array) {
-  const { value } = await reviewStored({ path: '/db', before, after });
+  const { value } = await reviewStored({ path: '/db', before, after }, unpackZstd);
   return value.changes.map((change) => `${change.before} → ${change.after}`);
 }
 

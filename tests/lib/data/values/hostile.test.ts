@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
 import { isReadable } from '@/lib/base/readable';
 import { encodeAs } from '@/lib/data/values/encodings';
+import { readValueWithZstd } from '@/lib/data/parser-process/zstd';
 import { encoderOf, readValue, textAs } from '@/lib/data/values/read';
 import { forms, isEncoding, unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
@@ -25,7 +26,7 @@ const filled = (start: string, part: string): Uint8Array => {
 };
 
 async function withinBounds(bytes: Uint8Array, at = ''): Promise<void> {
-  const value = await readValue(bytes, { path: at });
+  const value = await readValueWithZstd(bytes, { path: at });
   expect(value.inner.length).toBeLessThanOrEqual(Math.max(bytes.length, unpackedBytesMax));
   expect(value.text?.length ?? 0).toBeLessThanOrEqual(4 * unpackedBytesMax);
   packerOf(value);

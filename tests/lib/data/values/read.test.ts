@@ -1,5 +1,6 @@
 import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { readValueWithZstd } from '@/lib/data/parser-process/zstd';
 import { encodeText, toBase64 } from '@/lib/data/values/bytes';
 import { encodeAs } from '@/lib/data/values/encodings';
 import { encoderOf, readValue } from '@/lib/data/values/read';
@@ -39,10 +40,10 @@ describe('unpacking values', () => {
     ['java', hex('aced0005 74000c 61c08062eda0bdedb880c3a9'), 'a\0b😀é'],
     ['queue gzip', Buffer.concat([hex('00010001 01 000000'), ...queued(gzipSync(fox))]), fox],
   ])('unpacks %s', async (layers, bytes, text) => {
-    expect(await readValue(bytes)).toMatchObject({
+    expect(await readValueWithZstd(bytes)).toMatchObject({
       layers: layers.split(' ').map((packing) => ({ packing })),
     });
-    const { inner } = await readValue(bytes);
+    const { inner } = await readValueWithZstd(bytes);
     expect(Buffer.from(inner).toString()).toBe(text);
   });
 
