@@ -71,7 +71,7 @@ export class DynamicConfigStore {
     await replaceLike(await dynamicModel(file), dynamicFile, sortedLines(config, false));
     const text = await readText(file);
     const settings = parseProperties(text);
-    if ([...settings.keys()].some(isQuorumKey)) await replaceLike(file, `${file}.bak`, text);
+    if (settings.keys().some(isQuorumKey)) await replaceLike(file, `${file}.bak`, text);
     const resolved = await withDataFolders(settings, text);
     await replaceLike(file, file, staticText(resolved, dynamicFile, config.servers.get(this.serverId)));
   }

@@ -9,7 +9,7 @@ type Settings = ReadonlyMap<string, string>;
 
 /** Returns a sentence to follow the error that `key` is not set, or ''. */
 export function otherCaseHint(settings: Settings, key: string): string {
-  const written = [...settings.keys()].find((one) => one !== key && one.toLowerCase() === key.toLowerCase());
+  const written = settings.keys().find((one) => one !== key && one.toLowerCase() === key.toLowerCase());
   return written === undefined ? '' : ` Names are case-sensitive: change ${written} to ${key}.`;
 }
 

@@ -35,8 +35,9 @@ export class UnreachableLog {
   }
 
   private logOf(serverId: ServerId): LimitedLog {
-    const log = this.logs.get(serverId) ?? new LimitedLog({ info: this.warn, warn: this.warn });
-    this.logs.set(serverId, log);
-    return log;
+    return this.logs.getOrInsertComputed(
+      serverId,
+      () => new LimitedLog({ info: this.warn, warn: this.warn }),
+    );
   }
 }

@@ -144,9 +144,7 @@ function connectionBuckets(parts: ViewParts): ExpiryBucket<ConnectionView>[] {
     const tick = parts.config.tickTimeMs;
     const sessionless = connection.acceptedMs + parts.config.sessionlessTimeoutMs;
     const expiresAtMs = session?.expiresAtMs ?? (Math.floor(sessionless / tick) + 1) * tick;
-    const group = byTime.get(expiresAtMs);
-    if (group === undefined) byTime.set(expiresAtMs, [connectionView(connection)]);
-    else group.push(connectionView(connection));
+    byTime.getOrInsert(expiresAtMs, []).push(connectionView(connection));
   }
   return [...byTime]
     .sort(([a], [b]) => a - b)

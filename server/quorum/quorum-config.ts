@@ -109,7 +109,7 @@ class Draft {
       const serverId = Number(part);
       if (!/^\d{1,15}$/.test(part))
         this.faults.push(`group.${group}=${value}: "${part}" is not a valid server id.`);
-      else if (members.has(serverId) || [...this.groups.values()].some((other) => other.has(serverId)))
+      else if (members.has(serverId) || this.groups.values().some((other) => other.has(serverId)))
         this.faults.push(`group.${group}=${value}: server ${serverId} is in a group already.`);
       else members.add(serverId);
     }
@@ -131,7 +131,7 @@ class Draft {
 
   /** Every voter must be in a group, and has weight 1 by default. Any other group member needs an explicit weight. */
   private checkGroups(): void {
-    const grouped = new Set([...this.groups.values()].flatMap((members) => [...members]));
+    const grouped = new Set(this.groups.values().flatMap((members) => members));
     for (const { serverId, type } of this.servers.values()) {
       if (type !== 'participant') continue;
       if (!grouped.has(serverId)) this.faults.push(`server.${serverId} votes but is in no group.`);

@@ -22,7 +22,12 @@ abstract class Members {
     readonly version: bigint,
   ) {
     const ids = (type: QuorumServer['type']): Set<ServerId> =>
-      new Set([...servers.values()].filter((server) => server.type === type).map(({ serverId }) => serverId));
+      new Set(
+        servers
+          .values()
+          .filter((server) => server.type === type)
+          .map(({ serverId }) => serverId),
+      );
     this.voters = ids('participant');
     this.observers = ids('observer');
   }

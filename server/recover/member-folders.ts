@@ -30,20 +30,18 @@ const failed = (file: string, reason: string): RecoverError =>
 
 async function copyAndCompare(original: string, copy: string): Promise<void> {
   await copyFile(original, copy);
-  const files = [await open(original), await open(copy)];
+  await using first = await open(original);
+  await using second = await open(copy);
+  const files = [first, second];
   const buffers = files.map(() => Buffer.allocUnsafe(Math.min(compareBytes, fs.statSync(original).size)));
   const next = async (index: number): Promise<Buffer> => {
     const { buffer, bytesRead } = await files[index]!.read(buffers[index]!, 0, buffers[index]!.length, null);
     return buffer.subarray(0, bytesRead);
   };
-  try {
-    for (let isRead = false; !isRead;) {
-      const [left, right] = await Promise.all([next(0), next(1)]);
-      if (!left.equals(right)) throw failed(copy, 'it differs from the first copy');
-      isRead = left.length === 0;
-    }
-  } finally {
-    await Promise.all(files.map((file) => file.close()));
+  for (let isRead = false; !isRead;) {
+    const [left, right] = await Promise.all([next(0), next(1)]);
+    if (!left.equals(right)) throw failed(copy, 'it differs from the first copy');
+    isRead = left.length === 0;
   }
 }
 

@@ -139,12 +139,7 @@ export class SessionTracker {
 
   /** Groups the sessions by expiry time, soonest first. */
   byExpiry(): [expiresAtMs: number, sessions: Session[]][] {
-    const byTime = new Map<number, Session[]>();
-    for (const session of this.sessions.values()) {
-      const group = byTime.get(session.expiresAtMs);
-      if (group === undefined) byTime.set(session.expiresAtMs, [session]);
-      else group.push(session);
-    }
+    const byTime = Map.groupBy(this.sessions.values(), ({ expiresAtMs }) => expiresAtMs);
     return [...byTime].sort(([a], [b]) => a - b);
   }
 }

@@ -1,6 +1,5 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { groupBy } from '@/lib/base/group-by';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import { fileHeaderBytes, logsAfter, txnHeaderBytes } from '@/lib/protocol/txn';
 import { statOf } from '@/server/storage/blocking';
@@ -141,7 +140,7 @@ function conflictsAmong(files: readonly FoundFile[], places: Places): [FoundFile
 
 /** Keeps one file for each zxid, unless the server has several snapshots with it. */
 function bestOf(files: readonly FoundFile[], places: Places): FoundFile[] {
-  const groups = [...groupBy(files, ({ zxid }) => zxid).values()];
+  const groups = [...Map.groupBy(files, ({ zxid }) => zxid).values()];
   return groups.flatMap((group, index) => {
     const inPlace = group.filter((file) => isInPlace(file, places));
     const best = group

@@ -26,43 +26,39 @@ export function searchLog(
   from: number,
   visit: (payload: Buffer, zxid: bigint, endOffset: number) => void,
 ): number {
-  const open = new BlockingFile(file);
+  using open = new BlockingFile(file);
   const window = open.window(windowBytes);
   const indexOf = (offset: number, length: number): number =>
     offset >= window.base && offset <= window.base + window.filled
       ? open.ensure(window, offset - window.base, length)
       : open.run(window.seek(offset, length));
-  try {
-    let offset = from;
-    let written = from;
-    for (let at = indexOf(offset, entryBytesMin); at >= 0; at = indexOf(offset, entryBytesMin)) {
-      if (isPlausible(window.bytes, at)) {
-        const length = entryHeadBytes + getInt(window.bytes, at + 8);
-        const start = indexOf(offset, length + 1);
-        const { bytes } = window;
-        const isIntact =
-          start >= 0 &&
-          bytes[start + length] === entryMarker &&
-          (adler32(bytes, start + entryHeadBytes, start + length) | 0) === getInt(bytes, start + 4);
-        if (isIntact) {
-          const payload = bytes.subarray(start + entryHeadBytes, start + length);
-          written = offset += length + 1;
-          visit(payload, getLong(payload, zxidOffsetInPayload), offset);
-          continue;
-        }
-      } else if (window.bytes[at] !== 0) {
-        written = offset + 1;
-      } else if (offset - written > zeroRunBytes) {
-        const next = open.run(window.nonZeroFrom(offset));
-        if (next < 0) return written;
-        written = next + 1;
-        // An entry begins with up to seven zeros.
-        offset = Math.max(offset, next - 8);
+  let offset = from;
+  let written = from;
+  for (let at = indexOf(offset, entryBytesMin); at >= 0; at = indexOf(offset, entryBytesMin)) {
+    if (isPlausible(window.bytes, at)) {
+      const length = entryHeadBytes + getInt(window.bytes, at + 8);
+      const start = indexOf(offset, length + 1);
+      const { bytes } = window;
+      const isIntact =
+        start >= 0 &&
+        bytes[start + length] === entryMarker &&
+        (adler32(bytes, start + entryHeadBytes, start + length) | 0) === getInt(bytes, start + 4);
+      if (isIntact) {
+        const payload = bytes.subarray(start + entryHeadBytes, start + length);
+        written = offset += length + 1;
+        visit(payload, getLong(payload, zxidOffsetInPayload), offset);
+        continue;
       }
-      offset += 1;
+    } else if (window.bytes[at] !== 0) {
+      written = offset + 1;
+    } else if (offset - written > zeroRunBytes) {
+      const next = open.run(window.nonZeroFrom(offset));
+      if (next < 0) return written;
+      written = next + 1;
+      // An entry begins with up to seven zeros.
+      offset = Math.max(offset, next - 8);
     }
-    return Math.max(written, open.run(window.lastNonZeroFrom(offset)) + 1);
-  } finally {
-    open.close();
+    offset += 1;
   }
+  return Math.max(written, open.run(window.lastNonZeroFrom(offset)) + 1);
 }

@@ -88,18 +88,14 @@ export class BlockingFile {
     return window.has(at, length) ? at : this.run(window.ensure(at, length));
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     if (this.held === undefined) fs.closeSync(this.fd);
   }
 }
 
 function runOnFile<Result>(file: string, work: FileWork<Result>): Result {
-  const open = new BlockingFile(file);
-  try {
-    return open.run(work);
-  } finally {
-    open.close();
-  }
+  using open = new BlockingFile(file);
+  return open.run(work);
 }
 
 /** Like `readLogOn`. */

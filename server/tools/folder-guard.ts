@@ -23,17 +23,13 @@ const patienceMs = 60_000;
 async function confirms(question: string): Promise<boolean> {
   errors.write(question);
   // The terminal stays in its normal mode, so that Ctrl-C remains a signal.
-  const lines = createInterface({
+  using lines = createInterface({
     input: process.stdin,
     terminal: false,
     signal: AbortSignal.timeout(patienceMs),
   });
-  try {
-    for await (const line of lines) return /^\s*y(es)?\s*$/i.test(line);
-    return false;
-  } finally {
-    lines.close();
-  }
+  for await (const line of lines) return /^\s*y(es)?\s*$/i.test(line);
+  return false;
 }
 
 /** Call this before a destructive change. Neither the flag nor an answer overrides a server that is seen. */

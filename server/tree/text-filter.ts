@@ -97,7 +97,7 @@ export class ZnodeFilter {
     const text = matchCase ? filter.text : filter.text.toLowerCase();
     this.kept = kept.length === 0 ? null : new RegExp(kept.join('|'));
     // The console also matches names as it shows them: with escapes and times decoded.
-    const wanted = `${text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')}|[^ -$&-~]|\\d{13}`;
+    const wanted = `${RegExp.escape(text)}|[^ -$&-~]|\\d{13}`;
     this.names = inName || inPath ? new RegExp(wanted, matchCase ? 'g' : 'gi') : null;
     this.words = storedWords(text).map((word) => new Word(word, matchCase));
     this.urlWords = unencodedWords(text)?.map((word) => new Word(word, matchCase));

@@ -83,7 +83,7 @@ export async function runBackup(
   if (exclusion !== null) throw new StorageError(`${exclusionFaultText(exclusion)}.`);
   const into = folder ?? new OutputFile(file!, { mode: backupFileMode });
   const out = typeof into === 'string' ? usual : into.messages(usual);
-  const cluster = openClusterClient(options, true);
+  using cluster = openClusterClient(options, true);
   const { tree } = cluster;
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
@@ -127,6 +127,5 @@ export async function runBackup(
     return totals;
   } finally {
     progress.clear();
-    cluster.close();
   }
 }

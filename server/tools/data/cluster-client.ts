@@ -32,7 +32,7 @@ export interface ClusterClientOptions {
   readonly silenceMsMax?: number;
 }
 
-export interface ClusterClientHandle {
+export interface ClusterClientHandle extends Disposable {
   /** The connection string, without secrets. */
   readonly name: string;
   readonly members: readonly Member[];
@@ -48,7 +48,6 @@ export interface ClusterClientHandle {
   readonly tryMultiRead: () => Promise<void>;
   /** Waits for the work in progress. Later work never starts, unless it uses the function that this returns. */
   readonly halt: () => Promise<ClusterClientHandle['run']>;
-  readonly close: () => void;
 }
 
 /** The same default as the console's: a small share of a member's capacity. */
@@ -146,7 +145,7 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
       await Promise.allSettled(inProgress);
       return attempt;
     },
-    close() {
+    [Symbol.dispose]() {
       isClosed = true;
       client.close();
     },

@@ -129,40 +129,36 @@ export class ComparePlan {
 
   async write(out: LineOutput): Promise<void> {
     const { root, server } = this;
-    const cluster = this.connect(server);
-    try {
-      const access = new AccessReview(liveAcls(cluster));
-      for (const change of this.changedAcls) access.setAcl(...change);
-      const acls = new LiveNewAcls(access, 'elsewhere', this.options, () => this.relatives);
-      const of = (ops: readonly PlannedLine['op'][]) => this.lines.filter(({ op }) => ops.includes(op));
-      // Parents are created before their children, and deleted after them.
-      const creates = await this.creatable(
-        of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
-        acls,
-        access,
-      );
-      acls.requireDecided();
-      const ordered = [
-        ...creates,
-        ...of(['set', 'acl']),
-        ...this.deletable(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
-      ];
-      const [anchor] = await readAnchors(cluster.tree, root);
-      const text = [
-        planHeadLine({ cluster: server, root, at: new Date().toISOString(), anchor }),
-        ...ordered.map(planLineText),
-        ...(await this.counterLines(creates)),
-        planEndLine,
-      ];
-      await this.file.write([text.join('')]);
-      for (const note of this.notes) out.line(note);
-      access.print(out);
-      acls.print(out);
-      if (this.keptAcls > 0) out.line(`The ACLs of ${counted(this.keptAcls, 'znode')} differ, and are kept.`);
-      out.line(`${this.file.name}: ${counted(ordered.length, 'change')} of ${root}`);
-    } finally {
-      cluster.close();
-    }
+    using cluster = this.connect(server);
+    const access = new AccessReview(liveAcls(cluster));
+    for (const change of this.changedAcls) access.setAcl(...change);
+    const acls = new LiveNewAcls(access, 'elsewhere', this.options, () => this.relatives);
+    const of = (ops: readonly PlannedLine['op'][]) => this.lines.filter(({ op }) => ops.includes(op));
+    // Parents are created before their children, and deleted after them.
+    const creates = await this.creatable(
+      of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
+      acls,
+      access,
+    );
+    acls.requireDecided();
+    const ordered = [
+      ...creates,
+      ...of(['set', 'acl']),
+      ...this.deletable(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
+    ];
+    const [anchor] = await readAnchors(cluster.tree, root);
+    const text = [
+      planHeadLine({ cluster: server, root, at: new Date().toISOString(), anchor }),
+      ...ordered.map(planLineText),
+      ...(await this.counterLines(creates)),
+      planEndLine,
+    ];
+    await this.file.write([text.join('')]);
+    for (const note of this.notes) out.line(note);
+    access.print(out);
+    acls.print(out);
+    if (this.keptAcls > 0) out.line(`The ACLs of ${counted(this.keptAcls, 'znode')} differ, and are kept.`);
+    out.line(`${this.file.name}: ${counted(ordered.length, 'change')} of ${root}`);
   }
 
   private warn(sentence: string): void {
@@ -200,15 +196,11 @@ export class ComparePlan {
     if (!this.isLeftLive || creates.length === 0) return [];
     const { counters } = this;
     const created = new Set(creates.map(({ path }) => path));
-    const cluster = this.connect(this.sides[0]);
-    try {
-      for (const path of created) counters.noteChild(path, true);
-      const paths = [...created.union(new Set(counters.behind().map(({ path }) => path)))];
-      for (const [index, stat] of (await readZnodeStats(cluster.tree, paths)).entries())
-        if (stat !== null && stat !== 'hidden') counters.noteSource(paths[index]!, nextSequence(stat));
-    } finally {
-      cluster.close();
-    }
+    using cluster = this.connect(this.sides[0]);
+    for (const path of created) counters.noteChild(path, true);
+    const paths = [...created.union(new Set(counters.behind().map(({ path }) => path)))];
+    for (const [index, stat] of (await readZnodeStats(cluster.tree, paths)).entries())
+      if (stat !== null && stat !== 'hidden') counters.noteSource(paths[index]!, nextSequence(stat));
     return counters.behind().flatMap((parent) => {
       const { path, source } = parent;
       if (source === null) return [];

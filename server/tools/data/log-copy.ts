@@ -43,31 +43,27 @@ function* entriesOf(
   { path: file, name }: InputFile,
   printError: (sentence: string) => void,
 ): Generator<Entry> {
-  const open = new BlockingFile(file);
-  try {
-    const window = open.window(windowBytes);
-    let at = open.ensure(window, 0, fileHeaderBytes);
-    if (at < 0 || window.bytes.compare(logHeader(), 0, 4, 0, 4) !== 0)
-      throw new StorageError(`${file} is not a transaction log: it does not begin with "ZKLG".`);
-    at += fileHeaderBytes;
-    for (;;) {
-      at = open.ensure(window, at, entryHeadBytes);
-      if (at < 0) return;
-      const offset = window.base + at;
-      const length = window.bytes.readInt32BE(at + 8);
-      if (length === 0) return;
-      const whole = length < txnHeaderBytes ? -1 : open.ensure(window, at, entryHeadBytes + length + 1);
-      if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
-        return printError(`${name}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
-      at = whole;
-      const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
-      const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
-      const isValid = bytes.readBigInt64BE(0) === sum;
-      yield { zxid: bytes.readBigInt64BE(entryHeadBytes + zxidOffsetInPayload), offset, bytes, isValid };
-      at += bytes.length;
-    }
-  } finally {
-    open.close();
+  using open = new BlockingFile(file);
+  const window = open.window(windowBytes);
+  let at = open.ensure(window, 0, fileHeaderBytes);
+  if (at < 0 || window.bytes.compare(logHeader(), 0, 4, 0, 4) !== 0)
+    throw new StorageError(`${file} is not a transaction log: it does not begin with "ZKLG".`);
+  at += fileHeaderBytes;
+  for (;;) {
+    at = open.ensure(window, at, entryHeadBytes);
+    if (at < 0) return;
+    const offset = window.base + at;
+    const length = window.bytes.readInt32BE(at + 8);
+    if (length === 0) return;
+    const whole = length < txnHeaderBytes ? -1 : open.ensure(window, at, entryHeadBytes + length + 1);
+    if (whole < 0 || window.bytes[whole + entryHeadBytes + length] !== entryMarker)
+      return printError(`${name}: the entry at offset ${offset} is incomplete; the copy ends before it.`);
+    at = whole;
+    const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
+    const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
+    const isValid = bytes.readBigInt64BE(0) === sum;
+    yield { zxid: bytes.readBigInt64BE(entryHeadBytes + zxidOffsetInPayload), offset, bytes, isValid };
+    at += bytes.length;
   }
 }
 

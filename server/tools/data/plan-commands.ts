@@ -139,7 +139,7 @@ async function applyFile(file: string, options: ApplyOptions, out: LineOutput): 
   if (head.certainty !== undefined)
     out.line(`The plan was made from an incomplete history (${head.certainty.reasons.join(', ')}).`);
   const root = options.to ?? head.root;
-  const cluster = openClusterClient({ ...options, server: options.server ?? serverOf(file, head) }, isDry);
+  using cluster = openClusterClient({ ...options, server: options.server ?? serverOf(file, head) }, isDry);
   const dry: DryRun | null = isDry ? { existing: new Set(), deletedChildren: new Map() } : null;
   let done = 0;
   let skipped = 0;
@@ -184,8 +184,6 @@ async function applyFile(file: string, options: ApplyOptions, out: LineOutput): 
     throw new StorageError(
       `${file}${error.line === undefined ? '' : `, line ${error.line}`}: ${error.message}.`,
     );
-  } finally {
-    cluster.close();
   }
   out.line(`${counted(done, 'change')} ${isDry ? 'possible' : 'made'}, ${skipped} left out`);
   return skipped + broken;

@@ -18,10 +18,6 @@ export async function withQuotaClient<Result>(
   const connection = parseConnectionString(options.server);
   if (typeof connection === 'string' || connection.chroot === '') return work({ run, pace, chroot: '/' });
   const server = formatConnectionString({ ...connection, chroot: '' });
-  const outside = openClusterClient({ ...options, server }, readOnly);
-  try {
-    return await work({ run: outside.run, pace, chroot: connection.chroot });
-  } finally {
-    outside.close();
-  }
+  using outside = openClusterClient({ ...options, server }, readOnly);
+  return await work({ run: outside.run, pace, chroot: connection.chroot });
 }

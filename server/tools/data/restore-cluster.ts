@@ -264,7 +264,7 @@ async function restoreFile(
   out: LineOutput,
 ): Promise<number> {
   if (statSync(file).isDirectory()) throw new StorageError(`${name} is a folder. Name one backup in it.`);
-  const cluster = openClusterClient(options, options.dryRun === true);
+  using cluster = openClusterClient(options, options.dryRun === true);
   try {
     const quotas = new RestoredQuotas(cluster, options, out);
     const { head } = await openBackup(createReadStream(file));
@@ -310,7 +310,5 @@ async function restoreFile(
   } catch (error) {
     if (error instanceof BackupError) throw new StorageError(`${name} cannot be restored: ${error.message}.`);
     throw isKeeperError(error) ? new StorageError(failureText(error)) : error;
-  } finally {
-    cluster.close();
   }
 }

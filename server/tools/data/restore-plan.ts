@@ -67,8 +67,7 @@ export class Tally<Kind extends string> {
   private readonly counts = new Map<Kind, { count: number; first: string[] }>();
 
   add(kind: Kind, path: string): void {
-    let entry = this.counts.get(kind);
-    if (entry === undefined) this.counts.set(kind, (entry = { count: 0, first: [] }));
+    const entry = this.counts.getOrInsertComputed(kind, () => ({ count: 0, first: [] }));
     entry.count += 1;
     if (entry.first.length < namedMax) entry.first.push(path);
   }

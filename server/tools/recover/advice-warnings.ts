@@ -1,5 +1,4 @@
 import { formatList } from '@/lib/base/format';
-import { groupBy } from '@/lib/base/group-by';
 import { epochOf } from '@/lib/protocol/zxid';
 import { counted } from '../data/progress';
 import { isUsable, type Ensemble } from './advice-ensemble';
@@ -21,7 +20,7 @@ export function inputWarnings(all: readonly MemberReport[]): string[] {
   const running = members.filter((one) => one.isRunning);
   if (running.length > 0)
     warnings.push(`Still running, so the report may be out of date: ${names(running)}.`);
-  for (const [myid, same] of groupBy(members, (one) => one.myid))
+  for (const [myid, same] of Map.groupBy(members, (one) => one.myid))
     if (myid !== null && same.length > 1)
       warnings.push(
         `${names(same)} have the same myid ${myid}, and count as one member. Each member needs its own id.`,

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import type { StartOrder } from '@/lib/data/recovery/election';
 import { counted } from '../data/progress';
 import { stampOf, verifyCommand } from './advice-commands';
@@ -137,7 +136,7 @@ class Planner {
     const trees = this.ensemble.all.flatMap((one) =>
       one.earlierTrees.slice(-1).map((tree) => ({ one, ...tree })),
     );
-    return [...groupBy(trees, ({ zxid, znodes }) => `${zxid} ${znodes}`).values()].map(([tree]) => {
+    return [...Map.groupBy(trees, ({ zxid, znodes }) => `${zxid} ${znodes}`).values()].map(([tree]) => {
       const { one, zxid, znodes } = tree!;
       const text = `Only if you need the earlier tree with ${counted(znodes, 'znode')}: stop every member, and build new folders from ${labelOf(one)} at ${zxid}. That gives up all later writes.`;
       return this.steps.build(one, text, zxid);

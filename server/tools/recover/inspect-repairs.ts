@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { formatList } from '@/lib/base/format';
-import { groupBy } from '@/lib/base/group-by';
 import { shellLine } from '@/lib/base/shell-line';
 import { isLoadable, type FoundFile } from '@/server/source/data-files';
 import { regularNameOf } from '@/server/source/folder-source';
@@ -75,7 +74,7 @@ class Repairs {
   }
 
   private setAside(files: readonly string[]): string[] {
-    return [...groupBy(files, (file) => path.dirname(file))].map(([folder, own]) =>
+    return [...Map.groupBy(files, (file) => path.dirname(file))].map(([folder, own]) =>
       [...this.makeFolder(this.asideIn(folder)), shellLine(['mv', '-n', ...own, this.asideIn(folder)])].join(
         ' && ',
       ),
@@ -149,7 +148,7 @@ class Repairs {
   misplaced(): Fault[] {
     const strays = this.chosen.filter((file) => !isAtHome(file, this.layout));
     if (strays.length === 0) return [];
-    const groups = [...groupBy(strays, (file) => `${file.kind} ${folderOf(file)}`).values()];
+    const groups = [...Map.groupBy(strays, (file) => `${file.kind} ${folderOf(file)}`).values()];
     const sentences = groups.map(
       ([first, ...rest]) =>
         `${folderOf(first!)} has ${counted(rest.length + 1, first!.kind)}, but the server reads ${first!.kind}s from ${homeOf(first!, this.layout)}.`,

@@ -1,6 +1,5 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { formatList } from '@/lib/base/format';
-import { groupBy } from '@/lib/base/group-by';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { askFourLetterWord } from '../ask';
@@ -73,7 +72,7 @@ export async function countProblems(members: readonly Member[], keys: Keys): Pro
   const steady = after.filter(
     ({ zxid, znodes }, at) => zxid !== null && zxid === before[at]!.zxid && znodes === before[at]!.znodes,
   );
-  return [...groupBy(steady, ({ zxid }) => zxid)].flatMap(([zxid, same]) => {
+  return [...Map.groupBy(steady, ({ zxid }) => zxid)].flatMap(([zxid, same]) => {
     if (new Set(same.map(({ znodes }) => znodes)).size === 1) return [];
     const each = same.map(({ member, znodes }) => `${member} has ${znodes}`).join(', ');
     return `The members have different numbers of znodes at ${zxid}: ${each}.`;

@@ -109,9 +109,12 @@ async function compareTrees(
   options: VerifyOptions,
 ): Promise<[TreeComparison, FolderCheck[]]> {
   const handles: ClusterClientHandle[] = [];
+  using closing = new DisposableStack();
   const progress = new Progress();
   const open = (member: Member): TreeReader => {
-    handles.push(openClusterClient({ ...options, server: memberName(member), silenceMsMax }, false));
+    handles.push(
+      closing.use(openClusterClient({ ...options, server: memberName(member), silenceMsMax }, false)),
+    );
     return readerOf(handles.at(-1)!);
   };
   try {
@@ -127,7 +130,6 @@ async function compareTrees(
     return [await compareMembers(readers, onProgress), against];
   } finally {
     progress.clear();
-    for (const handle of handles) handle.close();
   }
 }
 
