@@ -119,6 +119,10 @@ export const hashOfRow = (before: string, row: Omit<Row, 'hash'>): string =>
 const idOf = ({ at, hash }: Pick<Row, 'at' | 'hash'>): string =>
   `${at.toString(36)}-${hash.slice(0, hashPartLength)}`;
 
+/** A lone surrogate or a NUL would not be read back as it was hashed, so the line would look forged. */
+const storable = (text: string | null): string | null =>
+  text && text.toWellFormed().replaceAll('\0', '\ufffd');
+
 function lineOf(row: Row): AuditLine {
   const { at, who, origin, act, cluster, path, reason, result, details } = row;
   return {
@@ -181,8 +185,16 @@ export class Audit {
   }
 
   note(entry: NewAuditEntry): AuditLine {
-    const { from, details, job, ...rest } = entry;
-    const fields = { ...rest, origin: from, details: details === null ? null : JSON.stringify(details) };
+    const { who, from, cluster, path, reason, details, job, ...rest } = entry;
+    const fields = {
+      ...rest,
+      who: storable(who),
+      origin: storable(from),
+      cluster: storable(cluster),
+      path: storable(path),
+      reason: storable(reason),
+      details: details === null ? null : JSON.stringify(details),
+    };
     // The command line also appends, so hold the write lock from reading the last line until the insert.
     const row = this.db
       .transaction((): Row => {

@@ -20,6 +20,17 @@ const entry = (more: Partial<AuditEntry> = {}): AuditEntry => ({
 });
 const all = (audit: Audit, filter = {}) => audit.between(...audit.range(), filter);
 
+test.each(['\ud800', '\0'])('a line with %j in its texts does not look forged', (character) => {
+  const audit = new Audit(open(), bounds);
+  const text = `a${character}b`;
+  const line = audit.note(
+    entry({ who: text, from: text, cluster: text, path: text, reason: text, details: { text } }),
+  );
+  expect(line).toMatchObject({ reason: 'a\ufffdb', details: { text } });
+  expect(all(audit)).toEqual([line]);
+  expect(audit.check().fault).toBeNull();
+});
+
 test('returns entries as they were written, oldest first', () => {
   const audit = new Audit(open(), bounds);
   const first = audit.note(entry({ details: { change: 7 }, reason: '每周清理' }));
