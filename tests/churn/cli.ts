@@ -36,8 +36,7 @@ Memory rises at first without a leak, and resident memory varies from minute to 
   - Code is loaded when a route is first used.
   - Bounded buffers fill: 10,000 live events for each watched cluster, the console's recent
     writes, and up to 24 MiB of mntr keys over six hours.
-  - V8 collects old garbage late, and returns pages late.
-  - Only a garbage collection frees a finished SQLite statement.`,
+  - V8 collects old garbage late, and returns pages late.`,
   )
   .parse()
   .opts<{ minutes: number; collectEvery: number }>();

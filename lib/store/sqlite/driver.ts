@@ -58,7 +58,13 @@ function withNumbers(value: unknown): unknown {
 }
 
 class PreparedStatement<Row> implements Statement<Row> {
-  constructor(private readonly statement: StatementSync) {}
+  private isRaw = false;
+
+  /** Other callers with the same SQL share `statement`, so each call sets its options. */
+  constructor(
+    private readonly statement: StatementSync,
+    private readonly database: DatabaseSync,
+  ) {}
 
   run(...parameters: SqlValue[]): { readonly changes: number } {
     // Otherwise Node throws after the write, if the last inserted id is above 2^53.
@@ -76,34 +82,42 @@ class PreparedStatement<Row> implements Statement<Row> {
 
   /** Node stores a number above 2^53, but refuses to return it. A change has such an id if the clock was set beyond 2109. */
   private read(rows: () => unknown): unknown {
+    this.statement.setReturnArrays(this.isRaw);
     this.statement.setReadBigInts(false);
     try {
       return rows();
     } catch (error) {
       const isTooLarge = (error as NodeJS.ErrnoException).code === 'ERR_OUT_OF_RANGE';
       // A write must not run twice.
-      if (!isTooLarge || !this.statement.sourceSQL.startsWith('SELECT')) throw withResultCode(error);
+      if (!isTooLarge || /\bRETURNING\b/.test(this.statement.sourceSQL)) throw withResultCode(error);
     }
     this.statement.setReadBigInts(true);
     return withNumbers(named(rows));
   }
 
   *iterate(...parameters: SqlValue[]): IterableIterator<Row> {
-    this.statement.setReadBigInts(false);
     try {
-      yield* this.statement.iterate(...parameters) as Iterable<Row>;
+      // Another use of the shared statement would end the loop.
+      const own = this.database.prepare(this.statement.sourceSQL, { returnArrays: this.isRaw });
+      yield* own.iterate(...parameters) as Iterable<Row>;
     } catch (error) {
       throw withResultCode(error);
     }
   }
 
   raw(): this {
-    this.statement.setReturnArrays(true);
+    this.isRaw = true;
     return this;
   }
 }
 
+/** More than the console has for one database. */
+const statementsKeptMax = 500;
+
 class Connection implements Db {
+  /** V8 does not see the kilobytes that SQLite holds for a statement, so a loop that prepared new ones would take a gigabyte. */
+  private readonly statements = new Map<string, StatementSync>();
+
   constructor(private readonly database: DatabaseSync) {}
 
   get open(): boolean {
@@ -115,7 +129,9 @@ class Connection implements Db {
   }
 
   prepare<Row>(sql: string): Statement<Row> {
-    return new PreparedStatement(named(() => this.database.prepare(sql)));
+    if (this.statements.size > statementsKeptMax) this.statements.clear();
+    const statement = this.statements.getOrInsertComputed(sql, () => named(() => this.database.prepare(sql)));
+    return new PreparedStatement(statement, this.database);
   }
 
   exec(sql: string): void {

@@ -1,12 +1,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { isDiskFailure } from '@/lib/store/sqlite/disk-failure';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { checkIntegrity } from '@/lib/store/sqlite/integrity';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { removeDir, tempDir } from '../../support/temp';
+
+const { DatabaseSync } = process.getBuiltinModule('node:sqlite');
 
 let folder: string;
 let file: string;
@@ -89,6 +91,23 @@ test('returns every number that it has stored, and never rounds an integer', () 
 test('keeps an empty value apart from a missing one', () => {
   const echo = db.prepare('SELECT ?, ?, ?').raw();
   expect(echo.get(Buffer.alloc(0), '', null)).toEqual([new Uint8Array(0), '', null]);
+});
+
+test('two users of the same SQL do not disturb each other', () => {
+  const sql = 'SELECT id FROM rows';
+  const raw = db.prepare(sql).raw();
+  const plain = db.prepare(sql);
+  const seen = Array.from(plain.iterate(), (row) => [row, raw.get(), plain.get()]);
+  expect(seen).toEqual([
+    [{ id: 1 }, [1], { id: 1 }],
+    [{ id: 2 }, [1], { id: 1 }],
+  ]);
+});
+
+test('compiles a statement once', () => {
+  using compile = vi.spyOn(DatabaseSync.prototype, 'prepare');
+  const values = [1, 2].map((id) => db.prepare('SELECT value FROM rows WHERE id = ?').raw().get(id));
+  expect([values, compile.mock.calls.length]).toEqual([[['a'], ['b']], 1]);
 });
 
 test('a loop that ends early does not hold the log back', () => {
