@@ -1,7 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { connectDatabase, type Db } from './driver';
-import { sqlText } from './text';
 import { migrate, pendingMigrations, versionOf } from './open';
 
 /** Reads a database without creating or growing any file. A normal connection needs a log and shared memory even to read. */
@@ -12,7 +11,7 @@ export interface Schema {
   readonly largeTables?: readonly string[];
 }
 
-const hasBytes = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) > 0;
+export const hasBytes = (file: string): boolean => (statSync(file, { throwIfNoEntry: false })?.size ?? 0) > 0;
 
 /** Without a lock or shared memory, SQLite keeps the index of the log on the heap. */
 const exclusive = 'PRAGMA locking_mode = EXCLUSIVE';
@@ -21,20 +20,18 @@ const exclusive = 'PRAGMA locking_mode = EXCLUSIVE';
  * An immutable connection ignores the log, which has the newest commits after a crash. The other one would delete a log
  * that it found empty when it closes, even if that log is in use by then. Its checkpoint fails if the log has commits.
  */
-function readOnlyUri(file: string): string {
+export function readOnlyUri(file: string): string {
   const { href } = pathToFileURL(file);
   const immutable = `${href}?immutable=1`;
   const withLog = `${href}?mode=ro&vfs=unix-none`;
   if (!hasBytes(`${file}-wal`)) return immutable;
   if (process.platform === 'win32') return `${href}?mode=ro`;
-  const db = connectDatabase(withLog);
+  using db = connectDatabase(withLog);
   try {
     db.exec(`${exclusive}; PRAGMA wal_checkpoint`);
     return immutable;
   } catch {
     return withLog;
-  } finally {
-    db.close();
   }
 }
 
@@ -46,7 +43,7 @@ function copyOf(uri: string | null, version: number, schema: Schema): Db {
   migrate(db, migrations.slice(0, version));
   if (uri !== null) {
     const tables = db.prepare<{ name: string }>(`SELECT name FROM sqlite_schema WHERE type = 'table'`).all();
-    db.exec(`ATTACH ${sqlText(uri)} AS stored`);
+    db.prepare('ATTACH ? AS stored').run(uri);
     for (const { name } of tables.filter((table) => !largeTables.includes(table.name)))
       db.exec(`DELETE FROM main.${name}; INSERT INTO main.${name} SELECT * FROM stored.${name}`);
     db.exec('DETACH stored');

@@ -127,6 +127,21 @@ test('finds a migration that only the write-ahead log has', () => {
   expect(refusal()).toContain('has schema version 999');
 });
 
+test('finds it in a copy of the folder that lacks the shared memory', () => {
+  killAfter('PRAGMA user_version = 999');
+  fs.rmSync(`${at(journal)}-shm`);
+  expect(refusal()).toContain('has schema version 999');
+});
+
+test('leaves the log of a running console alone, although it has no commit yet', () => {
+  using db = create(at(journal), known);
+  db.exec(
+    'PRAGMA wal_checkpoint(TRUNCATE); PRAGMA cache_size = 1; BEGIN; INSERT INTO rows VALUES (zeroblob(200000))',
+  );
+  expect(fs.statSync(`${at(journal)}-wal`).size).toBeGreaterThan(0);
+  expect(refusal()).toBeNull();
+});
+
 test.each<[string, (log: Buffer) => Buffer]>([
   ['lacks its commit', (log) => log.subarray(0, -1)],
   ['is damaged', (log) => log.fill(7, 500, 501)],
@@ -136,8 +151,7 @@ test.each<[string, (log: Buffer) => Buffer]>([
   killAfter('BEGIN; PRAGMA user_version = 999; INSERT INTO rows VALUES (1); COMMIT');
   edit(`${at(journal)}-wal`, change);
   expect(refusal()).toBeNull();
-  const db = connectDatabase(at(journal));
-  onTestFinished(() => db.close());
+  using db = connectDatabase(at(journal));
   expect(db.prepare('PRAGMA user_version').all()).toEqual([{ user_version: known }]);
 });
 
