@@ -161,7 +161,7 @@ export const suites: Record<string, Suite> = {
     about: 'Backups and the console’s archives in S3',
     share: 3,
     needs: ['seaweedfs'],
-    files: { e2e: 'takeover', process: 'archive-generations archives attached-accounts s3-* takeover*' },
+    files: { e2e: 'takeover', process: 'archive-generations archives s3-* takeover*' },
   },
   lenses: {
     about: 'Real systems under their lenses',

@@ -38,11 +38,10 @@ export function lockDataFolder(dataDir: string): () => void {
     tryWrite(() => writeFileSync(holderFile, String(process.pid)));
   } catch (cause) {
     database?.close();
-    const { code, message } = cause as NodeJS.ErrnoException;
-    // The driver's error for such a file is not meant for users.
-    const isUnopened = !code || code === 'SQLITE_CANTOPEN';
-    const reason = isUnopened ? `${path.join(folder, 'hold.db')} cannot be opened for writing` : code;
-    if (String(code).startsWith('SQLITE_BUSY') || /locked/.test(message)) {
+    const { code } = cause as NodeJS.ErrnoException;
+    const reason =
+      code === 'SQLITE_CANTOPEN' ? `${path.join(folder, 'hold.db')} cannot be opened for writing` : code;
+    if (code === 'SQLITE_BUSY') {
       throw inUseError(dataDir, textOf(holderFile) || 'unknown', cause);
     }
     throw new StartupError(`The data folder ${dataDir} cannot be used (${reason}).`, { cause });

@@ -18,8 +18,8 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     'It runs during a restore, before the console starts.',
     ['idToken = NULL WHERE ended IS NULL', 'SCAN logins'],
     ["json_insert(facts, '$.archivedAt'", 'SCAN jobs'],
-    ['max(seq) AS seq FROM ⟦schema⟧.audit', 'cannot be explained'],
-    ['FROM ⟦this.schema⟧.', 'cannot be explained'],
+    ['SELECT hash, ended FROM logins', 'SCAN logins'],
+    ['FROM audit WHERE seq > ⟦seq⟧', '(rowid>?)'],
   ),
   ...accept(
     'The caller passes a range with a limited number of rows.',
@@ -31,7 +31,6 @@ export const acceptedPlans: readonly AcceptedPlan[] = [
     ['FROM audit WHERE seq > ? AND seq <= ?', '(rowid>? AND rowid<?)'],
     ['AND seq > ? AND seq <= ?', 'jobItems_1 (job=? AND seq>? AND seq<?)'],
     ['DELETE FROM jobItems WHERE job = ? AND seq <= ?', '(job=? AND seq<?)'],
-    ['SELECT total(bytes) AS bytes FROM changes WHERE head = 0', '(head=? AND id>? AND id<?)'],
     ['DELETE FROM changes WHERE head = 1 AND id <= ?', '(head=? AND id<?)'],
   ),
   ...accept('The caller counts only a job of at most 2,000 items.', [

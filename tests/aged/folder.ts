@@ -38,7 +38,7 @@ async function filled<Result>(
   fill: (db: Db) => Result | Promise<Result>,
 ): Promise<Result> {
   const db = openDatabase(file, migrations);
-  db.exec('PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; PRAGMA cache_size = -200000; BEGIN');
+  db.exec('PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; PRAGMA cache_size = -200000; BEGIN');
   const result = await fill(db);
   db.exec('COMMIT; PRAGMA journal_mode = WAL; PRAGMA shrink_memory');
   db.close();

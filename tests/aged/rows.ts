@@ -1,5 +1,6 @@
 import type { Db } from '@/lib/store/sqlite/driver';
-import { sqlText } from '@/lib/store/sqlite/text';
+
+const sqlText = (text: string): string => `'${text.replaceAll("'", "''")}'`;
 
 /** What the fillers of an aged data folder have in common. */
 

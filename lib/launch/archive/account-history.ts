@@ -3,7 +3,6 @@ import { pathToFileURL } from 'node:url';
 import { storedGroups } from '@/lib/access/accounts/stored';
 import { parseStored } from '@/lib/base/stored-json';
 import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
-import { sqlText } from '@/lib/store/sqlite/text';
 
 /** Reads the accounts of two copies of access.db, of any release, and finds where their audit logs part. */
 
@@ -30,26 +29,9 @@ export interface AccountEvents {
   readonly changedUsers: ReadonlyMap<string, number>;
 }
 
-/**
- * Runs `work` with the files attached under their keys. A prepared statement keeps its connection open, and Windows cannot rename
- * an open file, but DETACH closes it at once.
- */
-export function withAttached<Result>(
-  files: Readonly<Record<string, string>>,
-  work: (db: Db) => Result,
-): Result {
-  using cleanUp = new DisposableStack();
-  const db = cleanUp.adopt(connectDatabase(':memory:'), (one) => one.close());
-  for (const [schema, file] of Object.entries(files)) {
-    db.exec(`ATTACH ${sqlText(file)} AS ${schema}`);
-    cleanUp.defer(() => db.exec(`DETACH ${schema}`));
-  }
-  return work(db);
-}
-
 /** The last changes of a console that was killed are only in the write-ahead log. */
-export const readOnlyUri = (file: string): string =>
-  `${pathToFileURL(file).href}?${existsSync(`${file}-wal`) ? 'mode=ro' : 'immutable=1'}`;
+export const connectReadOnly = (file: string): Db =>
+  connectDatabase(`${pathToFileURL(file).href}?${existsSync(`${file}-wal`) ? 'mode=ro' : 'immutable=1'}`);
 
 /** The constructor and the methods throw if the file is damaged. */
 export class AccountHistory {
@@ -59,14 +41,11 @@ export class AccountHistory {
   readonly prunedSeq: number;
   readonly lastSeq: number;
 
-  constructor(
-    private readonly db: Db,
-    private readonly schema: string,
-  ) {
+  constructor(private readonly db: Db) {
     this.users = new Map(this.rowsOf<UserRow>('users').map((row) => [row.name, row]));
     this.tokens = new Map(this.rowsOf<TokenRow>('tokens').map((row) => [row.hash, row]));
     const highest = (table: string): number =>
-      this.select<{ seq: number | null }>(`SELECT max(seq) AS seq FROM ${schema}.${table}`)[0]?.seq ?? 0;
+      this.select<{ seq: number | null }>(`SELECT max(seq) AS seq FROM ${table}`)[0]?.seq ?? 0;
     this.prunedSeq = highest('auditDropped');
     this.lastSeq = Math.max(this.prunedSeq, highest('audit'));
   }
@@ -77,9 +56,9 @@ export class AccountHistory {
 
   private rowsOf<Row extends UserRow | TokenRow>(table: string): Row[] {
     // A damaged page can hide rows without an error.
-    const [check] = this.select<{ quick_check: string }>(`PRAGMA ${this.schema}.quick_check(${table})`);
+    const [check] = this.select<{ quick_check: string }>(`PRAGMA quick_check(${table})`);
     if (check?.quick_check !== 'ok') throw new Error(`its table ${table} is damaged`);
-    return this.select<Row & { groups: string }>(`SELECT * FROM ${this.schema}.${table}`).map((row) => ({
+    return this.select<Row & { groups: string }>(`SELECT * FROM ${table}`).map((row) => ({
       ...row,
       groups: parseStored(storedGroups, row.groups, `account ${row.name}`),
     }));
@@ -87,8 +66,7 @@ export class AccountHistory {
 
   private hashAt(seq: number): string | undefined {
     const table = seq === this.prunedSeq ? 'auditDropped' : 'audit';
-    return this.select<{ hash: string }>(`SELECT hash FROM ${this.schema}.${table} WHERE seq = ${seq}`)[0]
-      ?.hash;
+    return this.select<{ hash: string }>(`SELECT hash FROM ${table} WHERE seq = ${seq}`)[0]?.hash;
   }
 
   /** Returns the number of the last entry that both audit logs have, or 0. Each hash covers all earlier entries. */
@@ -112,7 +90,7 @@ export class AccountHistory {
     // The command line writes the act `settings`, and names its command.
     const entries = this.select<{ kind: string; name: string; at: number }>(
       `SELECT iif(act = 'settings', details ->> 'command', act) AS kind, details ->> 'name' AS name, at
-       FROM ${this.schema}.audit WHERE seq > ${seq} AND result = 'done' AND json_valid(details)
+       FROM audit WHERE seq > ${seq} AND result = 'done' AND json_valid(details)
          AND (act IN ('settings', 'tokenRemove') OR act GLOB 'user*' OR act GLOB 'password*') ORDER BY seq`,
     );
     const timesOf = (kinds: RegExp): Map<string, number> =>
@@ -126,9 +104,7 @@ export class AccountHistory {
 
   /** Maps the hash of each login to whether it has ended. */
   logins(): Map<string, boolean> {
-    const rows = this.select<{ hash: string; ended: number | null }>(
-      `SELECT hash, ended FROM ${this.schema}.logins`,
-    );
+    const rows = this.select<{ hash: string; ended: number | null }>(`SELECT hash, ended FROM logins`);
     return new Map(rows.map(({ hash, ended }) => [hash, ended !== null]));
   }
 }

@@ -4,7 +4,6 @@ import type { RestoredArchive } from '@/lib/api/archive';
 import { newArchiveState, readArchiveState, writeArchiveState } from '@/lib/archive/state';
 import { escapeProperty } from '@/lib/base/properties';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
-import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
 import { isNewerFormat, storedFormatOf, type StoredFormat } from '../stored-formats';
 import type { Manifest } from './format';
@@ -66,19 +65,17 @@ export function noteRestore(
 
 /** A login that ended after the archive was made must not work again. Its browser stays known. */
 function endLogins(file: string): void {
-  const db = connectDatabase(file);
+  using db = connectDatabase(file);
   try {
     db.exec(`UPDATE logins SET ended = ${Date.now()}, idToken = NULL WHERE ended IS NULL`);
   } catch (error) {
     if (!(error as Error).message.includes('no such table')) throw error;
-  } finally {
-    db.close();
   }
 }
 
 /** Whatever could still run may have done so after the archive was made. The mark of an earlier restore stays. */
 function markUnfinishedJobs(file: string, archivedAt: number): void {
-  const db = connectDatabase(file);
+  using db = connectDatabase(file);
   try {
     db.exec(
       `UPDATE jobs SET facts = json_insert(facts, '$.archivedAt', ${archivedAt}) WHERE json_valid(facts)
@@ -86,12 +83,9 @@ function markUnfinishedJobs(file: string, archivedAt: number): void {
     );
   } catch (error) {
     if (!(error as Error).message.includes('no such table')) throw error;
-  } finally {
-    db.close();
   }
 }
 
-/** Opens no connection. A prepared statement would keep the file open after `close`, and Windows cannot rename an open file. */
 function requireKnownSchema(format: StoredFormat): void {
   const { name, version, known } = format;
   if (version === null && name.endsWith('.db'))
@@ -105,20 +99,18 @@ function requireKnownSchema(format: StoredFormat): void {
 
 /** Schedules name their folder by its absolute path. The archive may come from a system with the other separator. */
 function moveSchedules(file: string, from: string, to: string): void {
-  const before = [path.posix, path.win32].map((system) => sqlText(system.join(from, 'backups')));
-  const db = connectDatabase(file);
+  const before = [path.posix, path.win32].map((system) => system.join(from, 'backups'));
+  using db = connectDatabase(file);
   try {
-    db.exec(
-      `UPDATE backupSchedules SET settings = json_set(settings, '$.folder', ${sqlText(path.join(to, 'backups'))})
-       WHERE json_extract(settings, '$.folder') IN (${before.join()})`,
-    );
+    db.prepare(
+      `UPDATE backupSchedules SET settings = json_set(settings, '$.folder', ?)
+       WHERE json_extract(settings, '$.folder') IN (?, ?)`,
+    ).run(path.join(to, 'backups'), ...before);
   } catch (cause) {
     const { message } = cause as Error;
     // The first release had no schedules.
     if (!message.includes('no such table'))
       throw new StartupError(`${journalName} in the archive cannot be used: ${message}.`, { cause });
-  } finally {
-    db.close();
   }
 }
 

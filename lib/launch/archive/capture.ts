@@ -14,7 +14,6 @@ import { pathToFileURL } from 'node:url';
 import { archiveStateName } from '@/lib/archive/state';
 import { formatBytes } from '@/lib/base/format';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
-import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
 import { separateLogLine } from '../zoo-cfg';
 import { copyLog } from './copy-log';
@@ -68,12 +67,8 @@ export function filesAt(root: string, name: string): string[] {
 function copyDatabase(from: string, to: string): void {
   try {
     // This mode does not create a file that a recorder has just deleted.
-    const db = connectDatabase(`${pathToFileURL(from).href}?mode=rw`, { timeout: 10_000 });
-    try {
-      db.exec(`VACUUM INTO ${sqlText(to)}`);
-    } finally {
-      db.close();
-    }
+    using db = connectDatabase(`${pathToFileURL(from).href}?mode=rw`, { timeout: 10_000 });
+    db.prepare('VACUUM INTO ?').run(to);
   } catch (cause) {
     // Throws ENOENT if the file is gone.
     statSync(from);

@@ -4,9 +4,9 @@ import { Audit } from '@/lib/access/accounts/audit';
 import { accountMigrations, accountsFile } from '@/lib/access/accounts/database';
 import { Users } from '@/lib/access/accounts/users';
 import { connectDatabase, type Db, type SqlValue } from '@/lib/store/sqlite/driver';
+import { migrate } from '@/lib/store/sqlite/open';
 import { isOwnEntry } from '../private-data';
-import { storedFormatOf } from '../stored-formats';
-import { AccountHistory, readOnlyUri, withAttached, type TokenRow } from './account-history';
+import { AccountHistory, connectReadOnly, type TokenRow } from './account-history';
 import { namesIn } from './capture';
 import { keptPrefix } from './format';
 import { revocationsIn, type Revocation } from './revocations';
@@ -37,8 +37,9 @@ export function keepRevocations(staging: string, dataDir: string): string[] {
     return [];
   });
   if (revocations.length === 0) return warnings;
-  migrate(staging);
-  const lines = withAttached({ restored: file }, (db) => revocations.flatMap((one) => apply(db, one) ?? []));
+  using db = connectDatabase(file);
+  migrate(db, accountMigrations);
+  const lines = revocations.flatMap((one) => apply(db, one) ?? []);
   if (lines.length === 0) return warnings;
   return [
     'These later changes of accounts stay in effect:',
@@ -50,26 +51,14 @@ export function keepRevocations(staging: string, dataDir: string): string[] {
 /** Returns the reason if the two cannot be compared. */
 function compare(replaced: string, restored: string): Revocation[] | string {
   try {
-    return withAttached({ replaced: readOnlyUri(replaced), restored: readOnlyUri(restored) }, (db) => {
-      const archived = new AccountHistory(db, 'restored');
-      if (archived.users.size + archived.tokens.size + archived.logins().size === 0) return [];
-      const found = revocationsIn(new AccountHistory(db, 'replaced'), archived);
-      return found ?? 'The replaced data shares no history with the archive';
-    });
+    using restoredDb = connectReadOnly(restored);
+    using replacedDb = connectReadOnly(replaced);
+    const archived = new AccountHistory(restoredDb);
+    if (archived.users.size + archived.tokens.size + archived.logins().size === 0) return [];
+    const found = revocationsIn(new AccountHistory(replacedDb), archived);
+    return found ?? 'The replaced data shares no history with the archive';
   } catch (error) {
     return `The replaced accounts cannot be compared (${(error as Error).message.replace(/\.$/, '')})`;
-  }
-}
-
-/** Prepares no statement, which would keep the file open. */
-function migrate(staging: string): void {
-  const version = storedFormatOf(staging, 'console/access.db')?.version ?? 0;
-  const db = connectDatabase(accountsFile(staging));
-  try {
-    for (const sql of accountMigrations.slice(version)) db.exec(sql);
-    db.exec(`PRAGMA user_version = ${accountMigrations.length}`);
-  } finally {
-    db.close();
   }
 }
 

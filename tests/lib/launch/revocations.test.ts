@@ -17,7 +17,13 @@ let home: string;
 let now = 0;
 const at = (name: string): string => path.join(home, name);
 beforeEach(async () => void (home = await tempDir('revocations')));
-afterEach(() => removeDir(home));
+afterEach(async () => {
+  const links = fs.readdirSync('/proc/self/fd').map((fd) => `/proc/self/fd/${fd}`);
+  const open = links.filter((link) => fs.existsSync(link)).map((link) => fs.readlinkSync(link));
+  await removeDir(home);
+  // Windows cannot rename an open file.
+  expect(open.filter((file) => file.includes(path.basename(home)) && file.includes('.db'))).toEqual([]);
+});
 
 /** Writes rows directly, because hashing hundreds of passwords is slow. */
 class Accounts implements Disposable {

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { storedReader } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
-import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
+import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { BackupScope } from '@/lib/data/backup/scope';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
 import { asBuffer } from '@/lib/store/sqlite/blob';
@@ -126,12 +126,10 @@ export class Staging {
 
   *pages(): Generator<readonly ImportNode[]> {
     const from = 'FROM nodes WHERE key >= ? ORDER BY key LIMIT ?';
-    const sizes = this.db.prepare(
-      `SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`,
-    );
+    const sizes = this.db.prepare<{ bytes: number | null }>(`SELECT length(data) AS bytes ${from}`);
     const values = this.db.prepare<Row>(`SELECT key, data, acl, more ${from}`);
     for (let first = ''; ;) {
-      const rows = values.all(first, countOfSizesWithin(sizes.get(first, pageNodes), pageBytes));
+      const rows = values.all(first, countWithin(sizes.all(first, pageNodes), pageBytes));
       if (rows.length === 0) return;
       yield rows.map(nodeOf);
       // No key lies between a path and the beginning of its children's keys.

@@ -10,7 +10,7 @@ import {
 
 import { firstIdAt, nextChangeId } from '@/lib/data/history/change-ids';
 import { clusterOfKey, journalKey, withClusterId } from '../databases/journal-keys';
-import { countOfSizesWithin } from '../databases/within-bytes';
+import { countWithin } from '../databases/within-bytes';
 import {
   EntryWriter,
   type AppliedEntries,
@@ -263,14 +263,12 @@ export class JournalStore {
   /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
   jobItems(job: string, before: number, limit: number): JobEntry[] {
     const from = 'FROM changes WHERE job = ? AND head = 0 AND id < ? ORDER BY id DESC LIMIT ?';
-    const sizes = this.db
-      .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT bytes ${from})`)
-      .get(job, before, limit);
+    const sizes = this.db.prepare<{ bytes: number }>(`SELECT bytes ${from}`).all(job, before, limit);
     const rows = this.db
       .prepare<StoredRow & StoredImages>(
         `SELECT id, cluster, at, path, kind, outcome, code, undoes, before, after ${from}`,
       )
-      .all(job, before, countOfSizesWithin(sizes, batchBytesMax));
+      .all(job, before, countWithin(sizes, batchBytesMax));
     return rows.map(({ id, cluster, at, path, kind, outcome, code, undoes, before: was, after }) => ({
       cluster: clusterOfKey(this.db, cluster),
       row: { id, at, path, kind, outcome, code, undoes },

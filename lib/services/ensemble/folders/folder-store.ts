@@ -18,7 +18,7 @@ export interface FolderRow extends FolderSizes {
 export const readingGapMs = 15 * minuteMs;
 export const foldersKeptMs = metricRanges['30d'];
 
-type Stored = [member: string, at: number, seen: number, data: number, log: number, isShared: number];
+type Stored = Omit<FolderRow, 'isShared'> & { readonly isShared: number };
 
 export class FolderStore {
   private prunedAt = 0;
@@ -47,23 +47,13 @@ export class FolderStore {
 
   /** Returns the rows that overlap a range, in time order. `beganFrom` spares reading the older ones. */
   list(cluster: string, from: number, to: number, beganFrom = 0): FolderRow[] {
-    const [row] = this.db
-      .prepare<[string]>(
-        `SELECT json_group_array(json_array(member, at, seen, dataDirSize, dataLogSize, isShared))
-         FROM (SELECT * FROM folderSizes WHERE cluster = ? AND seen >= ? AND at <= ? AND at >= ? ORDER BY at)`,
+    return this.db
+      .prepare<Stored>(
+        `SELECT member, at, seen, dataDirSize, dataLogSize, isShared FROM folderSizes
+         WHERE cluster = ? AND seen >= ? AND at <= ? AND at >= ? ORDER BY at`,
       )
-      .raw()
-      .all(cluster, from, to, beganFrom);
-    // SQLite has just built this text from the query's columns. It passes much faster than thousands of rows.
-    const rows = JSON.parse(row![0]) as unknown as Stored[];
-    return rows.map(([member, at, seen, dataDirSize, dataLogSize, isShared]) => ({
-      member,
-      at,
-      seen,
-      dataDirSize,
-      dataLogSize,
-      isShared: isShared === 1,
-    }));
+      .all(cluster, from, to, beganFrom)
+      .map((row) => ({ ...row, isShared: row.isShared === 1 }));
   }
 
   /** Returns whether more rows may have expired. Naming the clusters lets SQLite visit only their oldest rows. */

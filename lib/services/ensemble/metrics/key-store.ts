@@ -83,7 +83,7 @@ export class KeyStore {
       .run(at, JSON.stringify(readings), id);
   }
 
-  /** Returns the points in time order. One JSON text passes from SQLite much faster than thousands of rows. */
+  /** Returns the points in time order. One JSON text is parsed faster than one for each row. */
   points(id: number, from: number, to: number): KeyPoint[] {
     const [row] = this.db
       .prepare<[string]>(

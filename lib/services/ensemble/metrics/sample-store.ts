@@ -106,42 +106,39 @@ export class SampleStore {
   }
 
   private insertSamples(queue: Queue): void {
-    const firsts = [...queue].map(([cluster, rows]) => [
-      cluster,
-      rows.reduce((first, [, at]) => Math.min(first, at), Infinity),
-    ]);
-    this.db
-      .prepare(
-        `INSERT INTO sources (cluster, first) SELECT value ->> 0, value ->> 1 FROM json_each(?)
-         WHERE NOT EXISTS (SELECT 1 FROM sources WHERE cluster = value ->> 0 AND first <= value ->> 1)
-         ON CONFLICT (cluster) DO UPDATE SET first = excluded.first`,
-      )
-      .run(JSON.stringify(firsts));
-    const ids = new Map(
-      this.json<[string, number]>('SELECT json_group_array(json_array(cluster, id)) FROM sources'),
+    const noteSource = this.db.prepare(
+      `INSERT INTO sources (cluster, first)
+       SELECT ?1, ?2 WHERE NOT EXISTS (SELECT 1 FROM sources WHERE cluster = ?1 AND first <= ?2)
+       ON CONFLICT (cluster) DO UPDATE SET first = excluded.first`,
     );
-    for (const [cluster, rows] of queue) for (const row of rows) row[0] = ids.get(cluster)!;
+    const source = this.db.prepare<{ id: number }>('SELECT id FROM sources WHERE cluster = ?');
+    for (const [cluster, rows] of queue) {
+      noteSource.run(
+        cluster,
+        rows.reduce((first, [, at]) => Math.min(first, at), Infinity),
+      );
+      const { id } = source.get(cluster)!;
+      for (const row of rows) row[0] = id;
+    }
     this.insert('samples', [...queue.values()].flat());
   }
 
-  /** Thousands of rows pass to and from SQLite much faster as one JSON text than one by one. */
-  private insert(table: Table, rows: readonly StoredRow[]): void {
-    this.db
-      .prepare(
-        `INSERT OR REPLACE INTO ${table} (period, source, at, member, fields)
-         SELECT CAST(value ->> 1 AS INTEGER) / ${periodMs[table]}, value ->> 0, value ->> 1, value ->> 2, value ->> 3
-         FROM json_each(?) ORDER BY 1, 2, 3, 4`,
-      )
-      .run(JSON.stringify(rows));
+  /** Call it in a transaction. Rows in the order of the key leave the pages full. */
+  private insert(table: Table, rows: StoredRow[]): void {
+    const insert = this.db.prepare(
+      `INSERT OR REPLACE INTO ${table} (period, source, at, member, fields) VALUES (?, ?, ?, ?, ?)`,
+    );
+    const sorted = inOrder(rows).sort(
+      (one, other) => periodOf(table, one[1]) - periodOf(table, other[1]) || one[0] - other[0],
+    );
+    for (const row of sorted) insert.run(periodOf(table, row[1]), ...row);
   }
 
-  private json<Item>(sql: string, ...values: (string | number)[]): Item[] {
-    const [row] = this.db
-      .prepare<[string]>(sql)
+  private rows(sql: string, ...values: (string | number)[]): StoredRow[] {
+    return this.db
+      .prepare<StoredRow>(sql)
       .raw()
       .all(...values);
-    // SQLite has just built this text from the query's columns.
-    return JSON.parse(row![0]) as unknown as Item[];
   }
 
   /** Returns raw samples in time order. */
@@ -172,8 +169,8 @@ export class SampleStore {
   }
 
   private select(table: Table, cluster: string, from: number, to: number): StoredRow[] {
-    return this.json<StoredRow>(
-      `${periodsOf(table)} SELECT json_group_array(json_array(source, at, member, fields))
+    return this.rows(
+      `${periodsOf(table)} SELECT source, at, member, fields
        FROM periods CROSS JOIN ${table} ON period = number AND source = (SELECT id FROM sources WHERE cluster = ?3)
        WHERE at >= ?4 AND at <= ?5`,
       periodOf(table, from),
@@ -186,8 +183,8 @@ export class SampleStore {
 
   /** Merges all clusters' rows between two multiples of a minute. */
   private merged(table: Table, from: number, until: number, everyMs: number): StoredRow[] {
-    const rows = this.json<StoredRow>(
-      `SELECT json_group_array(json_array(source, at, member, fields)) FROM ${table} WHERE period >= ? AND period < ?`,
+    const rows = this.rows(
+      `SELECT source, at, member, fields FROM ${table} WHERE period >= ? AND period < ?`,
       periodOf(table, from),
       periodOf(table, until),
     );
@@ -214,7 +211,8 @@ export class SampleStore {
     const first = this.firstAt('samples', Math.max(this.rolledUpTo(now), cutoff - samplesKeptMs));
     if (first === null || first >= cutoff) return;
     const from = Math.floor(first / minuteMs) * minuteMs;
-    this.insert('minutes', this.merged('samples', from, Math.min(cutoff, from + rollUpBatchMs), minuteMs));
+    const rows = this.merged('samples', from, Math.min(cutoff, from + rollUpBatchMs), minuteMs);
+    this.db.transaction(() => this.insert('minutes', rows))();
   }
 
   /** Merges every five old per-minute rows into one. */

@@ -161,13 +161,10 @@ export function withoutPort(client: string): string {
 /** Returns the sessions of clients at an address, which may have a port. */
 export function sessionsOf(cluster: string, client: string): string[] {
   const db = journalDatabase();
-  // One text passes from SQLite much faster than thousands of rows.
-  const [row] = db
-    .prepare<{ sessions: string | null }>(
-      'SELECT group_concat(session) AS sessions FROM sessionClients WHERE cluster = ? AND address = ?',
-    )
-    .all(journalKey(db, cluster), withoutPort(client));
-  return row?.sessions?.split(',') ?? [];
+  return db
+    .prepare<{ session: string }>('SELECT session FROM sessionClients WHERE cluster = ? AND address = ?')
+    .all(journalKey(db, cluster), withoutPort(client))
+    .map(({ session }) => session);
 }
 
 /** Normalizes a session id to its stored form. Returns null if it is not valid. */

@@ -2,7 +2,7 @@ import 'server-only';
 import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
 import { storedReader } from '@/lib/base/stored-json';
 import { clusterOfKey, journalKey } from '@/lib/services/core/databases/journal-keys';
-import { countOfSizesWithin } from '@/lib/services/core/databases/within-bytes';
+import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { asBuffer } from '@/lib/store/sqlite/blob';
 import type { Db } from '@/lib/store/sqlite/driver';
 import {
@@ -139,11 +139,11 @@ export class JobItems {
   next(job: string, limit: number, bytes: number, after = beforeAllItems): JobItem[] {
     const from = `FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ? ORDER BY seq LIMIT ?`;
     const sizes = this.db
-      .prepare(`SELECT group_concat(bytes) AS sizes FROM (SELECT coalesce(length(data), 0) AS bytes ${from})`)
-      .get(job, after, limit);
+      .prepare<{ bytes: number | null }>(`SELECT length(data) AS bytes ${from}`)
+      .all(job, after, limit);
     const rows = this.db
       .prepare<StoredItem>(`SELECT seq, cluster, op, path, args, data ${from}`)
-      .all(job, after, countOfSizesWithin(sizes, bytes));
+      .all(job, after, countWithin(sizes, bytes));
     const end = rows.findIndex(isStep);
     return (end < 0 ? rows : rows.slice(0, end)).map((row) => itemOf(this.db, row));
   }

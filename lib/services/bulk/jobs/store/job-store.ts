@@ -135,8 +135,9 @@ export class JobStore {
     this.sweeper = new ItemSweeper(db);
     // Jobs that were running when the console stopped are interrupted. Unfinished plans are lost.
     const recover = (): void => {
-      db.exec(`UPDATE jobs SET state = 'interrupted' WHERE state = 'running';
-               DELETE FROM jobs WHERE state = 'planning';`);
+      // Without the subqueries, SQLite would visit the large row of every job.
+      db.exec(`UPDATE jobs SET state = 'interrupted' WHERE id IN (SELECT id FROM jobs WHERE state = 'running');
+               DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE state = 'planning');`);
       this.isRecovered = true;
     };
     if (!tryWrite(recover)) catchUpLater('interruptedJobs', recover);
