@@ -19,7 +19,9 @@ function logFailure(error: unknown): void {
 const systemClock: Clock = {
   now: () => Date.now(),
   after(delayMs, run) {
-    const timer = setTimeout(() => void Promise.resolve(run()).catch(logFailure), delayMs).unref();
+    // A delay may come from a time that has passed, or from a clock that was set back by weeks.
+    const waitMs = Math.min(Math.max(delayMs, 0), 2 ** 31 - 1);
+    const timer = setTimeout(() => void Promise.resolve(run()).catch(logFailure), waitMs).unref();
     return () => clearTimeout(timer);
   },
 };

@@ -1,3 +1,4 @@
+import { runAfter } from '@/lib/client/run-after';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { callSafely } from '@/lib/client/listeners';
@@ -134,18 +135,18 @@ class Membership implements Joined {
   async begin(): Promise<void> {
     const timeout = new AbortController();
     const waitMs = (this.client.status.timeoutMs ?? 0) * idWaitFactor;
-    let timer: NodeJS.Timeout | null = null;
+    let cancel: (() => void) | undefined;
     const check = async (owner: WatchOwner): Promise<true | undefined> => {
       const holder = await this.enter(owner);
       if (holder === null) return true;
       if (holder === 0n) throw this.taken(holder);
-      timer ??= setTimeout(() => timeout.abort(this.taken(holder)), waitMs);
+      cancel ??= runAfter(waitMs, () => timeout.abort(this.taken(holder)));
       return undefined;
     };
     try {
       await waitFor(this.client, this.path, check, { signal: timeout.signal });
     } finally {
-      if (timer !== null) clearTimeout(timer);
+      cancel?.();
     }
   }
 

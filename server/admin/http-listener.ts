@@ -68,7 +68,8 @@ export class HttpListener {
       maxHeaderSize: headerBytesMax,
       headersTimeout: requestMs,
       requestTimeout: options.post === undefined ? requestMs : bodyMsMax,
-      keepAliveTimeout: idleTimeoutMs,
+      // Node adds a second, and the sum must fit a timer.
+      keepAliveTimeout: Math.min(idleTimeoutMs, 2 ** 31 - 1 - 1_000),
       connectionsCheckingInterval: sweepMs,
     };
     const server = http.createServer(limits);

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import http, { type IncomingMessage } from 'node:http';
 import https from 'node:https';
@@ -10,6 +11,7 @@ import { ServerFailure } from '@/server/node/node';
 import { startInProcess, type InProcessServer } from '@/tests/support/in-process';
 import { freePorts } from '@/tests/support/ports';
 import * as certificates from '@/tests/support/quorum-certificates';
+import { takeWarnings } from '../../support/node-warnings';
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { openAdminServer } from '@/server/admin/admin-server';
 import { createLog } from '@/server/runtime/log';
@@ -138,6 +140,16 @@ test('closes an idle or very slow connection after admin.idleTimeout', async () 
   expect(await silent.heard).toBe('');
   await slow.heard;
   clearInterval(drip);
+});
+
+test('the longest admin.idleTimeout fits Node’s timers', async () => {
+  const { socket } = await open(await start({ 'admin.idleTimeout': 2 ** 31 - 1 }));
+  socket.write('GET /commands/ruok HTTP/1.1\r\nHost: x\r\n\r\n');
+  await once(socket, 'data');
+  socket.destroy();
+  await server!.close();
+  server = null;
+  expect(await takeWarnings()).toEqual([]);
 });
 
 test('closes connections over the limit, and keeps serving existing ones', async () => {
