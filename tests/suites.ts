@@ -250,7 +250,10 @@ export const suites: Record<string, Suite> = {
     about: '`npm start`, signals and systemd',
     share: 4,
     needs: ['systemd', 'cCompiler', 'root'],
-    files: { process: 'folder-in-use ipv6 linux server-stop signals staged-faults start supervisor systemd' },
+    files: {
+      process:
+        'folder-in-use ipv6 linux server-stop signals staged-faults start supervisor systemd tls-peers',
+    },
   },
   packaging: {
     about: '`npm run dev`, installation from git, releases, Node versions and the workflows',

@@ -16,6 +16,7 @@ export const faultKind = z.enum([
   'noTls',
   'certificate',
   'ownCertificate',
+  'weakTls',
   'speaksHttp',
   'speaksTls',
   'speaksSsh',

@@ -68,7 +68,7 @@ const tls = formObject({
   servername: z
     .string()
     .max(253)
-    .regex(/^[A-Za-z0-9._-]+$/, { error: 'must be a host name' })
+    .regex(/^[A-Za-z0-9._:-]+$/, { error: 'must be a host name or an address' })
     .optional(),
 });
 

@@ -1,8 +1,10 @@
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
+import { weakTlsCode, weakTlsMessage } from '@/lib/base/weak-tls';
 import { trustOptions } from './authorities';
-import { dialFault } from './dial-fault';
+import { DialFault, dialFault } from './dial-fault';
+import { tlsName } from './tls-name';
 import { untilOpen } from './until-open';
 
 /** PEM texts. A null `ca` means the system's CAs. A null `cert` and `key` mean no client certificate. */
@@ -47,12 +49,14 @@ export async function secured(
   try {
     socket = tls.connect({
       socket: stream as net.Socket,
-      host,
       secureContext: contextOf({ ca, cert, key }),
-      servername: servername ?? (net.isIP(host) === 0 ? host : undefined),
+      ...tlsName(servername ?? host),
     });
     return await untilOpen(socket, 'secureConnect', signal);
   } catch (error) {
+    const weakness = weakTlsMessage((error as Error).message);
+    if (weakness !== null)
+      throw new DialFault(weakness, 'certificate', weakTlsCode, address, null, { cause: error });
     // Node sets this only after it has checked a certificate. Otherwise it is empty, despite its type.
     const isUntrusted = Boolean(socket?.authorizationError);
     // Node's message lists the certificate's names, and the peer may be any service.

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
+import { weakTlsMessage } from '@/lib/base/weak-tls';
 import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
 import { type MemoryInputs, readOrKeep } from './secret-memory';
@@ -58,7 +59,9 @@ function readPem(files: PemFiles, field: string, inputs: PemInputs, collect: Con
     createSecureContext({ cert: cert ?? undefined, key: key ?? undefined });
   } catch (error) {
     // A corrupt file, or a key that does not match the certificate, would otherwise fail every connection attempt.
-    const message = `cannot be used (${(error as NodeJS.ErrnoException).code ?? (error as Error).message})`;
+    const { code, message: text } = error as NodeJS.ErrnoException;
+    const weakness = weakTlsMessage(text);
+    const message = weakness === null ? `cannot be used (${code ?? text})` : `cannot be used: ${weakness}`;
     collect.faults.push({ source, field, message });
   }
   return { ca, cert, key: key === null ? null : new Secret(key) };

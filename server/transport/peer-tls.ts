@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import type { Socket } from 'node:net';
 import tls, { type Server, type TLSSocket } from 'node:tls';
+import { weakTlsMessage } from '@/lib/base/weak-tls';
 import type { TlsConfig } from '@/server/config/ensemble-config';
 import { describeSubject, hostnameError } from './peer-names';
 import { reloadContexts, secureContexts, storeFiles, type SecureContexts } from './tls-stores';
@@ -167,7 +168,7 @@ export class PeerTls {
   ): Promise<string | null> {
     const certificate = secure.getPeerCertificate();
     const what = `its certificate (${describeSubject(certificate)})`;
-    if (!secure.authorized) return `${what} is not trusted: ${trustReason(secure.authorizationError)}`;
+    if (!secure.authorized) return `${what} is not trusted: ${trustReason(secure)}`;
     if (!checksName) return null;
     const { allowReverseDnsLookup } = this.settings;
     const problem = await hostnameError(secure, certificate, { host, allowReverseDnsLookup }).catch(
@@ -193,11 +194,16 @@ function allowPartialTrustChain(server: Server): void {
 /** Returns OpenSSL's reason without the source location. */
 function reasonOf(error: Error): string {
   const { reason } = error as { reason?: string };
-  return reason ?? error.message;
+  return weakTlsMessage(error.message) ?? reason ?? error.message;
 }
 
 /** Turns a code such as `SELF_SIGNED_CERT_IN_CHAIN` into words. The types say Error, but Node sets a string. */
-function trustReason(error: Error | string | null): string {
+function trustReason(secure: TLSSocket): string {
+  // The code of a weak key is UNSPECIFIED, and only Node's handle has the reason.
+  const { ssl } = secure as { ssl?: { verifyError(): Error | null } };
+  const weakness = weakTlsMessage(ssl?.verifyError()?.message ?? '');
+  if (weakness !== null) return weakness;
+  const error = secure.authorizationError as Error | string | null;
   const code = typeof error === 'string' ? error : (error?.message ?? 'no reason');
   return code.toLowerCase().replaceAll('_', ' ');
 }

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { readFile as readInPool } from 'node:fs/promises';
 import path from 'node:path';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
+import { weakTlsMessage } from '@/lib/base/weak-tls';
 import type { StoreConfig, TlsConfig, TlsPrefix } from '@/server/config/ensemble-config';
 import { CredentialsError } from './credentials-error';
 import type { TlsIdentity, StoreContents } from './key-stores/contents';
@@ -125,7 +126,10 @@ export function keyOptions(
     createSecureContext(options);
     return options;
   } catch (error) {
-    throw new CredentialsError(`${key}=${store.location} cannot be used: ${(error as Error).message}.`);
+    const { message } = error as Error;
+    throw new CredentialsError(
+      `${key}=${store.location} cannot be used: ${weakTlsMessage(message) ?? message}.`,
+    );
   }
 }
 

@@ -1,3 +1,5 @@
+import { reasonText } from '@/lib/base/reason';
+import { weakTlsMessage } from '@/lib/base/weak-tls';
 import { ApiError } from '@/lib/api/errors';
 import { minuteMs } from '@/lib/base/duration';
 import type { BackupDestination, StorageServer } from '@/lib/config/backup-destinations';
@@ -135,6 +137,8 @@ export function networkError(destination: BackupDestination, server: StorageServ
   const code = networkCodeOf(error);
   const { host } = new URL(server.url);
   const fail = (reason: string) => storageError(destination, `${reason} (${code})`);
+  const weakness = weakTlsMessage(reasonText(error));
+  if (weakness !== null) return storageError(destination, `${host} was rejected: ${weakness}`);
   if (/CERT|UNABLE_TO_VERIFY/.test(code))
     return fail(`the TLS certificate of ${host} was rejected; check endpoint and ca`);
   // A damaged record and an internal error of the peer do not depend on settings.

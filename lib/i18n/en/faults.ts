@@ -17,6 +17,8 @@ export const faults = {
   noTls: '{member} does not speak TLS: name its secureClientPort, or remove tls for this cluster.',
   certificate: '{member} has a certificate that the console does not trust ({detail}).',
   ownCertificate: '{member} does not accept the console’s certificate ({detail}).',
+  weakTls:
+    '{member} has a TLS key or signature that is too weak ({detail}): give it keys of at least 2,048 bits, and certificates signed with SHA-256.',
   speaksHttp:
     '{member} speaks HTTP, not ZooKeeper’s protocol: it may be the port of an AdminServer or of metrics; name the clientPort instead.',
   speaksTls:

@@ -20,6 +20,7 @@ export const faults: Translation<typeof source> = {
   noTls: '{member} 不支持 TLS。请改用 secureClientPort，或去掉集群的 tls 配置。',
   certificate: '控制台不信任 {member} 的证书（{detail}）。',
   ownCertificate: '{member} 不接受控制台的证书（{detail}）。',
+  weakTls: '{member} 的 TLS 密钥或签名强度不足（{detail}）：请改用至少 2048 位的密钥和 SHA-256 签名的证书。',
   speaksHttp: `{member} 使用 HTTP 而不是 ZooKeeper 协议，可能是 AdminServer 或指标端口。${useClientPort}`,
   speaksTls: '{member} 使用 TLS，可能是 secureClientPort。请改用 clientPort，或为集群配置 tls。',
   speaksSsh: `{member} 使用 SSH 而不是 ZooKeeper 协议。${useClientPort}`,

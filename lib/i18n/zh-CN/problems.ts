@@ -3,12 +3,12 @@ import type { problems as source } from '../en/problems';
 import type { Translation } from '../shape';
 
 const how =
-  '{how, select, refused {：端口拒绝连接} unreachable {：连接超时} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
+  '{how, select, refused {：端口拒绝连接} unreachable {：连接超时} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这个地址的路由} moved {：{host} 的解析结果从 {from} 变成了 {to}，新地址无响应} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} weakTls {：TLS 密钥或签名强度不足，需要至少 2048 位的密钥和 SHA-256 签名} handshake {：TLS 握手失败} foreign {：端口上响应的是其他程序} closes {：服务器直接关闭连接，没有任何响应} other {}}';
 const more = (text: string) => `{brief, select, yes {} other {${text}}}`;
 
 const unknownAuthority =
   'TLS 证书的签发机构不受信任；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该机构的证书文件';
-const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {TLS 证书是自签名证书；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该证书文件} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {TLS 证书已过期} CERT_NOT_YET_VALID {TLS 证书尚未生效} ERR_TLS_CERT_ALTNAME_INVALID {TLS 证书与主机名不匹配} ETLS {邮件服务器未启用 TLS；如需不加密发送，请设置 requireTls: false} other {TLS 连接失败（{code}）}}`;
+const tlsFailure = `{code, select, DEPTH_ZERO_SELF_SIGNED_CERT {TLS 证书是自签名证书；如需信任，请将 NODE_EXTRA_CA_CERTS 指向该证书文件} SELF_SIGNED_CERT_IN_CHAIN {${unknownAuthority}} UNABLE_TO_VERIFY_LEAF_SIGNATURE {${unknownAuthority}} UNABLE_TO_GET_ISSUER_CERT_LOCALLY {${unknownAuthority}} CERT_HAS_EXPIRED {TLS 证书已过期} CERT_NOT_YET_VALID {TLS 证书尚未生效} ERR_TLS_CERT_ALTNAME_INVALID {TLS 证书与主机名不匹配} TLS_TOO_WEAK {TLS 密钥或签名强度不足，需要至少 2048 位的密钥和 SHA-256 签名} ETLS {邮件服务器未启用 TLS；如需不加密发送，请设置 requireTls: false} other {TLS 连接失败（{code}）}}`;
 export const targetFailure = `{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {${tlsFailure}} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} proxyFailed {无法使用代理 {proxy}（{code}）} proxyRefused {代理 {proxy} 拒绝了请求，HTTP 状态码 {code}} proxyOrTarget {目标或代理 {proxy} 返回 HTTP 状态码 {code}} other {连接失败（{code}）}}`;
 
 const beforeStart =
@@ -67,7 +67,7 @@ export const problems: Translation<typeof source> = {
     repeatedElections:
       '{stalls, select, no {集群在 {against}内选举了 {value} 次 Leader} other {写入反复卡顿，每次都要选出新 Leader 才恢复（{against}内 {stalls} 次，最长 {seconds} 秒）}}',
     duplicateId: '{members} 的 ID 都是 {own}，合起来只算一票',
-    noneAnswers: `所有服务器均未响应控制台${more('{how, select, closes {：服务器直接关闭连接} refused {：端口拒绝连接} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这些地址的路由} moved {：主机名解析到的地址变了} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} foreign {：端口上运行的是其他程序} other {}}')}`,
+    noneAnswers: `所有服务器均未响应控制台${more('{how, select, closes {：服务器直接关闭连接} refused {：端口拒绝连接} hangs {：能建立连接，但收不到回复} noAddress {：主机名无法解析} noRoute {：没有到这些地址的路由} moved {：主机名解析到的地址变了} certificate {：TLS 证书不受信任} ownCertificate {：服务器不接受控制台的 TLS 证书} weakTls {：TLS 密钥或签名强度不足，需要至少 2048 位的密钥和 SHA-256 签名} handshake {：TLS 握手失败} foreign {：端口上运行的是其他程序} other {}}')}`,
     noLeader:
       '{writes, select, no {无法写入：{lost, select, yes {{against} 台投票服务器中{bound, select, yes {最多} other {只有}} {value} 台在线} other {集群没有 Leader}}} other {有响应的服务器都没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     writesStalled: '写入无法完成。{members} 上的请求已等待 {value}',

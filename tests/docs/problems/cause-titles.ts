@@ -14,6 +14,8 @@ export const causeTitles: Readonly<Partial<Record<Cause, string>>> = {
   dns: 'unresolved host name',
   memberCertificate: 'untrusted member certificate',
   consoleCertificate: 'rejected console certificate',
+  weakTls: 'weak TLS key',
+  tlsHandshake: 'failed TLS handshake',
   peerLink: 'network between members',
   peerDns: 'DNS between members',
   diskHangs: 'hanging disk',

@@ -18,6 +18,7 @@ export const connectionTest = {
       'The member’s certificate is not trusted ({code}). Paste the certificate of the CA that signed it.',
     otherName:
       'The member’s certificate is for another name. Use that name as the host or as the server name.',
+    weak: 'The member’s TLS key or signature is too weak. Give it keys of at least 2,048 bits, and certificates signed with SHA-256.',
     clientCertificate: 'The member requires a client certificate that it trusts. Paste one with its key.',
   },
   session: {

@@ -10,7 +10,7 @@ export const evidence = {
     hidesRole: '{member} answers, but does not report its role',
     closes: '{member} accepts the console’s connection and closes it without an answer',
     silent:
-      '{how, select, refused {The port of {member} refuses connections} hangs {{member} accepts the connection but does not answer} noAddress {The host name of {member} does not resolve} noRoute {There is no route to {member}} moved {The host name of {member} resolves to a new address, where nothing answers} certificate {The console does not trust the certificate of {member}} ownCertificate {{member} rejects the console’s certificate} foreign {Another program answers at {member}} other {The connection to {member} times out}}',
+      '{how, select, refused {The port of {member} refuses connections} hangs {{member} accepts the connection but does not answer} noAddress {The host name of {member} does not resolve} noRoute {There is no route to {member}} moved {The host name of {member} resolves to a new address, where nothing answers} certificate {The console does not trust the certificate of {member}} ownCertificate {{member} rejects the console’s certificate} weakTls {The TLS key or signature of {member} is too weak} handshake {The TLS handshake with {member} fails} foreign {Another program answers at {member}} other {The connection to {member} times out}}',
     unread:
       'The state of {member} is unknown: {why, select, hop {a jump host or proxy fails} overloaded {the console is too busy to read it} other {it has not been read yet}}',
     session: 'The console’s session on {member} still works',
@@ -134,6 +134,16 @@ export const evidence = {
       name: 'It rejects the console’s certificate',
       check: 'Look for “SSLHandshakeException” in its log.',
       fix: 'Check this cluster’s tls.cert and tls.key in zoodeck.yaml, and the certificate’s expiry date.',
+    },
+    weakTls: {
+      name: 'Its TLS key or signature is too weak',
+      check: 'Inspect its key sizes and signatures with “openssl s_client”.',
+      fix: 'Give the member and its CA keys of at least 2,048 bits, and certificates signed with SHA-256. Until then, NODE_OPTIONS=--tls-cipher-list=DEFAULT@SECLEVEL=1 lets the console accept 1,024 bits, in all its connections.',
+    },
+    tlsHandshake: {
+      name: 'The TLS handshake with it fails',
+      check: 'Look for “SSLHandshakeException” in its log.',
+      fix: 'Check its ssl.enabledProtocols and ssl.ciphersuites. The console needs TLS 1.2 or later.',
     },
     peerLink: {
       name: 'A firewall or the network between the members',

@@ -17,6 +17,7 @@ export const connectionTest: Translation<typeof source> = {
     none: 'TLS 握手失败。请改连服务器的 secureClientPort，或关闭 TLS。',
     untrusted: '服务器证书不受信任（{code}）。请粘贴签发机构的 CA 证书。',
     otherName: '服务器证书与主机名不匹配。请改用证书中的名称连接，或将证书中的名称填入“服务器名称”。',
+    weak: '服务器的 TLS 密钥或签名强度不足。请改用至少 2048 位的密钥和 SHA-256 签名的证书。',
     clientCertificate: '服务器要求提供受信任的客户端证书。请粘贴证书和私钥。',
   },
   session: {

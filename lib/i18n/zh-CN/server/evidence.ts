@@ -11,7 +11,7 @@ export const evidence: Translation<typeof source> = {
     hidesRole: '{member} 有响应，但没有上报角色',
     closes: '{member} 接受控制台的连接后直接关闭，没有任何响应',
     silent:
-      '{how, select, refused {{member} 的端口拒绝连接} hangs {{member} 能建立连接，但无响应} noAddress {{member} 的主机名无法解析} noRoute {没有到 {member} 的路由} moved {{member} 的主机名解析到了新地址，新地址无响应} certificate {控制台不信任 {member} 的证书} ownCertificate {{member} 不接受控制台的证书} foreign {{member} 上响应的是其他程序} other {连接 {member} 超时}}',
+      '{how, select, refused {{member} 的端口拒绝连接} hangs {{member} 能建立连接，但无响应} noAddress {{member} 的主机名无法解析} noRoute {没有到 {member} 的路由} moved {{member} 的主机名解析到了新地址，新地址无响应} certificate {控制台不信任 {member} 的证书} ownCertificate {{member} 不接受控制台的证书} weakTls {{member} 的 TLS 密钥或签名强度不足} handshake {与 {member} 的 TLS 握手失败} foreign {{member} 上响应的是其他程序} other {连接 {member} 超时}}',
     unread:
       '{member} 状态未知：{why, select, hop {跳板机或代理故障} overloaded {控制台繁忙，来不及读取} other {尚未读取}}',
     session: '控制台在 {member} 上的会话仍然可用',
@@ -125,6 +125,16 @@ export const evidence: Translation<typeof source> = {
       name: '服务器不接受控制台的证书',
       check: '在服务器日志中搜索“SSLHandshakeException”。',
       fix: '请检查 zoodeck.yaml 中此集群的 tls.cert 和 tls.key，以及证书的有效期。',
+    },
+    weakTls: {
+      name: '服务器的 TLS 密钥或签名强度不足',
+      check: '用“openssl s_client”查看密钥长度和签名算法。',
+      fix: '请为服务器及其 CA 换用至少 2048 位的密钥和 SHA-256 签名的证书。更换之前，可设置 NODE_OPTIONS=--tls-cipher-list=DEFAULT@SECLEVEL=1，让控制台接受 1024 位密钥；此设置对控制台的所有连接生效。',
+    },
+    tlsHandshake: {
+      name: '与服务器的 TLS 握手失败',
+      check: '在服务器日志中搜索“SSLHandshakeException”。',
+      fix: '请检查服务器的 ssl.enabledProtocols 和 ssl.ciphersuites。控制台要求 TLS 1.2 或更高版本。',
     },
     peerLink: {
       name: '服务器之间的防火墙或网络问题',

@@ -6,6 +6,7 @@ import { hostname } from 'node:os';
 import { connect as connectTls } from 'node:tls';
 import type { AuditLine } from '@/lib/access/accounts/audit';
 import { trustOptions } from '@/lib/client/authorities';
+import { tlsName } from '@/lib/client/tls-name';
 import type { SyslogAddress } from '@/lib/config/audit-schema';
 import { jsonLine } from './line-text';
 
@@ -117,5 +118,5 @@ export function syslogTo(to: SyslogAddress): Send {
   const { host, port } = to;
   if (to.way === 'udp') return overUdp(host, port);
   if (to.way === 'tcp') return overStream(() => connect({ host, port }), 'connect');
-  return overStream(() => connectTls({ host, port, servername: host, ...trustOptions() }), 'secureConnect');
+  return overStream(() => connectTls({ port, ...tlsName(host), ...trustOptions() }), 'secureConnect');
 }

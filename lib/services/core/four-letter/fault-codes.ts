@@ -1,5 +1,6 @@
 import type { FaultCode, FaultKind } from '@/lib/api/fault-code';
 import { inLanguage, type LocalizedText } from '@/lib/base/localized-text';
+import { weakTlsReason } from '@/lib/base/weak-tls';
 import { faults as english } from '@/lib/i18n/en/faults';
 import type { Locale } from '@/lib/i18n/locale';
 import { formatMessage } from '@/lib/i18n/localize';
@@ -61,6 +62,9 @@ export function faultCodeOf(sentence: string | null): FaultCode | undefined {
     const code = kindsByErrorCode[detail];
     return code === undefined ? { code: 'unreachable', member, detail } : { code, member };
   }
+  const weakness = weakTlsReason(sentence);
+  if (weakness !== null)
+    return { code: 'weakTls', member: /^\S*[^\s:]/.exec(sentence)?.[0], detail: weakness };
   for (const [code, pattern] of patterns) {
     const match = pattern.exec(sentence);
     if (match !== null) return { code, ...match.groups };

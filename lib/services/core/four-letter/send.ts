@@ -3,6 +3,7 @@ import type { Duplex } from 'node:stream';
 import type { FaultCode } from '@/lib/api/fault-code';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';
 import { type Member, memberName } from '@/lib/base/connection-string';
+import { weakTlsReason } from '@/lib/base/weak-tls';
 import { type DialFault, isDialFault } from '@/lib/client/dial-fault';
 import type { Dialer } from '@/lib/client/dialer';
 import { foreignAnswer } from '@/lib/client/foreign';
@@ -75,6 +76,9 @@ function unreachable(member: Member, error: NodeJS.ErrnoException): WordError {
   const options = { cause: error };
   if (isHopError(error))
     return new WordError('unreachable', { code: 'hop', text: explanation(error.explained) }, options);
+  const weakness = weakTlsReason(message);
+  if (weakness !== null)
+    return new WordError('unreachable', { code: 'weakTls', member: name, detail: weakness }, options);
   if (isNoTls(code)) return new WordError('foreign', { code: 'noTls', member: name }, options);
   const kind =
     kindsByErrorCode[code] ??

@@ -1,4 +1,5 @@
 import type { Explained } from '@/lib/base/localized-text';
+import { weakTlsCode } from '@/lib/base/weak-tls';
 import type { DialFault, MovedName } from '@/lib/client/dial-fault';
 import { isHopError } from '@/lib/connect/tunnel/hop-error';
 import { isClientCertificateError, type WordError } from '../four-letter/send';
@@ -21,6 +22,10 @@ export type Silence =
   | 'certificate'
   /** It does not accept the console's certificate. */
   | 'ownCertificate'
+  /** Node refuses its key or its certificate's signature. */
+  | 'weakTls'
+  /** The TLS handshake fails for another reason, such as no common protocol version. */
+  | 'handshake'
   /** The reply does not come from ZooKeeper. */
   | 'foreign';
 
@@ -58,8 +63,10 @@ export function silenceOf({ kind, accepted, cause }: WordError): Silent {
     if (kind === 'foreign') return 'foreign';
     if (moved) return 'moved';
     if (kind === 'timeout') return accepted ? 'hangs' : 'unreachable';
+    if (code === weakTlsCode) return 'weakTls';
     if (step === 'certificate') return 'certificate';
-    return isClientCertificateError(code) ? 'ownCertificate' : (byCode[code] ?? 'unreachable');
+    if (isClientCertificateError(code)) return 'ownCertificate';
+    return byCode[code] ?? (code.startsWith('ERR_SSL_') ? 'handshake' : 'unreachable');
   };
   return { silence: silence(), moved: moved ?? undefined };
 }

@@ -1,5 +1,5 @@
 import 'server-only';
-import { connect, isIP } from 'node:net';
+import { connect } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import {
   Client,
@@ -12,6 +12,7 @@ import {
 import { domainOf, foldedName } from '@/lib/access/dn';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { systemAuthorities } from '@/lib/client/authorities';
+import { tlsName } from '@/lib/client/tls-name';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import type { AuthenticatedUser } from './begin';
@@ -38,14 +39,13 @@ const timeoutMs = 8_000;
 const groupsMax = 5_000;
 
 function tlsOf({ url, ca }: LdapLogin): ConnectionOptions {
-  const host = new URL(url.replace(/^ldaps?:/, 'https:')).hostname.replace(/^\[|\]$/g, '');
+  const host = new URL(url.replace(/^ldaps?:/, 'https:')).hostname;
   // `ca` may hold only the issuing authority, without its root.
-  const trusted = {
+  return {
     ca: [...systemAuthorities(), ...(ca === null ? [] : [ca])],
     allowPartialTrustChain: true,
-    host,
+    ...tlsName(host),
   };
-  return isIP(host) === 0 ? { ...trusted, servername: host } : trusted;
 }
 
 /** Fills in a configured filter. `*`, parentheses and backslashes in values are escaped to prevent LDAP injection. */

@@ -1,5 +1,6 @@
 import 'server-only';
 import { isIP } from 'node:net';
+import { weakTlsCode } from '@/lib/base/weak-tls';
 import { type ConnectionStepName, connectionSteps, type MemberTest } from '@/lib/api/managed-clusters';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import type { LocalizedText } from '@/lib/base/localized-text';
@@ -40,6 +41,7 @@ const failed = (message: LocalizedText, fix: string | null = null): Outcome => (
 
 function tlsFailure({ step, code }: Pick<DialFault, 'step' | 'code'>, { port }: Member): Outcome {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return failed(localize('connectionTest.tls.otherName'));
+  if (code === weakTlsCode) return failed(localize('connectionTest.tls.weak'));
   if (step === 'certificate') return failed(localize('connectionTest.tls.untrusted', { code }));
   if (isClientCertificateError(code)) return failed(localize('connectionTest.tls.clientCertificate'));
   return failed(localize('connectionTest.tls.none'), `secureClientPort=${port}`);

@@ -1,6 +1,7 @@
 import 'server-only';
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
+import { weakTlsMessage } from '@/lib/base/weak-tls';
 import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
 import type { FormEntry } from '@/lib/api/managed-clusters';
 import { memberName } from '@/lib/base/connection-string';
@@ -124,7 +125,10 @@ export function requireUsable({ entry, secrets }: SplitEntry): void {
     try {
       use();
     } catch (error) {
-      const { code = 'invalid PEM text' } = error as NodeJS.ErrnoException;
+      const { code = 'invalid PEM text', message } = error as NodeJS.ErrnoException;
+      const weakness = weakTlsMessage(message);
+      if (weakness !== null)
+        throw fieldError('BAD_REQUEST', 'tls.cert', `The client certificate cannot be used: ${weakness}.`);
       throw fieldError('BAD_REQUEST', field, `${what} (${code}).`);
     }
   };

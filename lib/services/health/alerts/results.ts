@@ -1,5 +1,6 @@
 import type { AlertTargetView, DeliveryFailure } from '@/lib/api/alerts';
 import { reasonText } from '@/lib/base/reason';
+import { weakTlsCode, weakTlsReason } from '@/lib/base/weak-tls';
 import { proxyErrorIn } from '@/lib/connect/http/proxy-error';
 
 /** The outcomes of the messages to one target. Pure. */
@@ -29,6 +30,7 @@ export function failureOf(error: unknown): DeliveryFailure {
   }
   const { status, responseCode, originalCode } = chain[0] ?? {};
   if (typeof status === 'number') return { why: 'status', code: String(status) };
+  if (weakTlsReason(reasonText(error)) !== null) return { why: 'tls', code: weakTlsCode };
   if (typeof originalCode === 'string' && tlsCodes.test(originalCode))
     return { why: 'tls', code: originalCode };
   const codes = chain.map(({ code }) => String(code)).filter((code) => /^[A-Z][A-Z0-9_]+$/.test(code));

@@ -57,6 +57,11 @@ test.each<[Silence, string, Case]>([
     'a member that requires a client certificate',
     { port: () => secure({ requestCert: true, rejectUnauthorized: true }), tls: trusting },
   ],
+  [
+    'handshake',
+    'a member with only TLS 1.1',
+    { port: () => secure({ minVersion: 'TLSv1.1', maxVersion: 'TLSv1.1' }), tls: trusting },
+  ],
 ])('%s: %s', async (silence, _, { port = freePort, resolve = found, tls: settings = null }) => {
   const reading = await probeMember({
     member: { host: 'zk1.shop', port: await port() },

@@ -49,6 +49,12 @@ test.each<[Silence, string, string]>([
   ['certificate', 'zk3.shop:2181 does not answer: its TLS certificate is not trusted.', 'TLS 证书不受信任'],
   ['ownCertificate', 'it does not accept the console’s TLS certificate.', '服务器不接受控制台的 TLS 证书'],
   [
+    'weakTls',
+    'is too weak, and needs at least 2,048 bits and SHA-256.',
+    '需要至少 2048 位的密钥和 SHA-256 签名',
+  ],
+  ['handshake', 'zk3.shop:2181 does not answer: the TLS handshake fails.', 'TLS 握手失败'],
+  [
     'foreign',
     'zk3.shop:2181 does not answer: another program answers on its port.',
     '端口上响应的是其他程序',

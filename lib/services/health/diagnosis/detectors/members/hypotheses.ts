@@ -22,6 +22,8 @@ const directCauses: Readonly<Partial<Record<Silence, Cause>>> = {
   noAddress: 'dns',
   certificate: 'memberCertificate',
   ownCertificate: 'consoleCertificate',
+  weakTls: 'weakTls',
+  handshake: 'tlsHandshake',
   foreign: 'wrongAddress',
 };
 
