@@ -252,7 +252,7 @@ export const suites: Record<string, Suite> = {
     needs: ['systemd', 'cCompiler', 'root'],
     files: {
       process:
-        'folder-in-use ipv6 linux server-stop signals staged-faults start supervisor systemd tls-peers',
+        'folder-in-use ipv6 linux node-libraries server-stop signals staged-faults start supervisor systemd tls-peers',
     },
   },
   packaging: {
