@@ -64,22 +64,43 @@ async function peer(identity: Identity, host: string, greeting = '') {
   return { port: await listen(server, host), isTrusted };
 }
 
+function relay(client: net.Socket, host: string, port: number): void {
+  const upstream = net.connect(port, host).on('error', () => client.destroy());
+  client
+    .on('error', () => upstream.destroy())
+    .pipe(upstream)
+    .pipe(client);
+}
+
+/** A SOCKS5 proxy that needs the login `ann:p@ss`, and connects only to the two addresses. */
+function socksProxy(): Promise<number> {
+  const serve = async (client: net.Socket): Promise<unknown> => {
+    const next = async () => ((await once(client, 'data')) as [Buffer])[0];
+    await next();
+    client.write(Buffer.from([5, 2]));
+    if ((await next()).toString() !== '\x01\x03ann\x04p@ss') return client.end(Buffer.from([1, 1]));
+    client.write(Buffer.from([1, 0]));
+    const request = await next();
+    client.write(Buffer.from([5, 0, 0, 1, 0, 0, 0, 0, 0, 0]));
+    return relay(client, request[3] === 4 ? '::1' : '127.0.0.1', request.readUInt16BE(request.length - 2));
+  };
+  return listen(
+    net.createServer((client) => void serve(client)),
+    '127.0.0.1',
+  );
+}
+
 /** An HTTP proxy that only opens tunnels. */
 function tunnelProxy(): Promise<number> {
   const proxy = http.createServer().on('connect', ({ url }: http.IncomingMessage, client: net.Socket) => {
     const { hostname, port } = new URL(`http://${url}`);
-    const upstream = net.connect(Number(port), hostname.replace(/^\[|\]$/g, ''));
     client.write('HTTP/1.1 200 OK\r\n\r\n');
-    for (const [from, to] of [
-      [client, upstream],
-      [upstream, client],
-    ] as const)
-      from.on('error', () => to.destroy()).pipe(to);
+    relay(client, hostname.replace(/^\[|\]$/g, ''), Number(port));
   });
   return listen(proxy, '127.0.0.1');
 }
 
-async function get(url: string, proxy: string | null): Promise<unknown> {
+async function get(url: string, proxy: string | null) {
   const dispatcher = dispatcherFor(new URL(url), proxy === null ? null : new URL(proxy));
   onTestFinished(() => dispatcher.destroy());
   return fetch(url, { dispatcher });
@@ -117,7 +138,9 @@ const clients: Readonly<Record<string, Connect>> = {
   'webhook or S3': webhook,
   'webhook behind a proxy': async (_host, _port, address) =>
     get(`https://${address}`, `http://127.0.0.1:${await tunnelProxy()}`),
-  'proxy with TLS': (_host, _port, address) => get('http://localhost:1', `https://${address}`),
+  'webhook behind a SOCKS5 proxy': async (_host, _port, address) =>
+    get(`https://${address}`, `socks5://ann:p%40ss@127.0.0.1:${await socksProxy()}`),
+  'proxy with TLS': (_host, _port, address) => get('https://localhost', `https://${address}`),
 };
 
 describe.each(addresses)('at %s', (host) => {
@@ -144,6 +167,18 @@ test.each([
   const { port, isTrusted } = await peer(misnamed, '127.0.0.1');
   const { silence } = await probe('127.0.0.1', port, servername);
   expect([await isTrusted, silence === 'certificate']).toEqual([expected, !expected]);
+});
+
+test('a SOCKS5 proxy also carries plain HTTP, and a wrong login names it without the password', async () => {
+  const url = `http://127.0.0.1:${await listen(
+    http.createServer((_, response) => response.end('hello')),
+    '127.0.0.1',
+  )}`;
+  const proxy = `127.0.0.1:${await socksProxy()}`;
+  expect(await (await get(url, `socks5://ann:p%40ss@${proxy}`)).text()).toBe('hello');
+  expect(await get(url, `socks5://ann:wrong@${proxy}`).catch(reasonText)).toBe(
+    `fetch failed: the proxy ${proxy} cannot be used (Socks5 Authentication failed)`,
+  );
 });
 
 const store = ({ key, cert }: Identity) =>

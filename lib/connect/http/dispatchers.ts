@@ -3,6 +3,7 @@ import { Agent, buildConnector, Pool, ProxyAgent, type Dispatcher } from 'undici
 import { trustOptions } from '@/lib/client/authorities';
 import { ProxyError } from './proxy-error';
 import { forwards, isSocks } from './proxy-variables';
+import { socksConnector } from './socks-connector';
 
 /** Undici's connections for outbound-client.ts: direct, forwarded by a proxy, or through its tunnel. */
 
@@ -61,8 +62,11 @@ export function dispatcherFor(target: URL, proxy: URL | null, authorities?: read
   const trust = { ...trustOptions(authorities), ...http1 };
   if (proxy === null) return new Agent({ ...timeouts, ...http1, connect: trust });
   if (forwards(proxy, target)) return forwarderTo(proxy);
-  const route = isSocks(proxy)
-    ? { uri: proxy.href }
-    : { uri: proxy.origin, headers: loginHeaders(proxy), clientFactory: () => connectionsTo(proxy) };
+  if (isSocks(proxy)) return new Agent({ ...timeouts, ...http1, connect: socksConnector(proxy, trust) });
+  const route = {
+    uri: proxy.origin,
+    headers: loginHeaders(proxy),
+    clientFactory: () => connectionsTo(proxy),
+  };
   return new ProxyAgent({ ...timeouts, ...http1, ...route, requestTls: trust });
 }

@@ -15,7 +15,7 @@ function tunnelError(error: unknown, { host }: URL): ProxyError | undefined {
   for (const { message, code = '' } of causeChain(error) as NodeJS.ErrnoException[]) {
     const status = /^Proxy response \((\d+)\)/.exec(message)?.[1];
     if (status !== undefined) return new ProxyError('proxyRefused', host, status);
-    if (/^(UND_ERR_(PRX_CONN|SOCKS5)|ECONNREFUSED|ENOTFOUND)/.test(code))
+    if (/^(UND_ERR_PRX_CONN|ECONNREFUSED|ENOTFOUND)/.test(code))
       return new ProxyError('proxyFailed', host, code);
   }
   return undefined;
