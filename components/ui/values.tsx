@@ -194,5 +194,6 @@ export function KeyHint({ keys }: { readonly keys: readonly string[] }) {
 }
 
 function modKey(): string {
-  return typeof navigator !== 'undefined' && /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘' : 'Ctrl';
+  // Node has a navigator too, which describes the console's machine.
+  return typeof window !== 'undefined' && /Mac|iPhone|iPad/.test(navigator.platform) ? '⌘' : 'Ctrl';
 }
