@@ -1,3 +1,4 @@
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { ops } from '@/lib/protocol/ops';
@@ -128,7 +129,7 @@ export class Handshake {
     if (response.timeOut <= 0) return this.onEnd({ kind: 'expired', checksZxid: this.offer.checksZxid });
     this.session = {
       sessionId: response.sessionId,
-      password: Buffer.from(response.passwd ?? Buffer.alloc(16)),
+      password: detachedBytes(response.passwd ?? Buffer.alloc(16)),
       timeoutMs: response.timeOut,
       isReadOnly,
     };

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliDecompress } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { builtBasePath } from './built-base-path.ts';
 import { compress, encodingOf, varyHeader, type Encoding } from './rewrite';
 import { bytesWithPrefix } from './with-prefix.ts';
@@ -54,7 +55,7 @@ export class StaticFiles {
     if (file === undefined) return false;
     const encoding = encodingOf(request.headers['accept-encoding']);
     const key = `${encoding} ${prefix} ${name}`;
-    const body = this.bodies.get(key) ?? (await bodyOf(file, prefix, encoding));
+    const body = this.bodies.get(key) ?? detachedBytes(await bodyOf(file, prefix, encoding));
     this.bodies.set(key, body);
     response.writeHead(200, {
       'content-type': file.type,

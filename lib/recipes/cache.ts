@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { Fifo } from '@/lib/base/fifo';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { callSafely } from '@/lib/client/listeners';
@@ -192,7 +193,7 @@ export class Cache implements Disposable {
     const { data, stat } = (await readWhenPossible(client, () => client.getData(path, owner), options)).value;
     const before = this.nodes.get(path);
     if (before !== undefined && before.stat.czxid !== stat.czxid) this.forget(path);
-    const node = { path, data: data ?? Buffer.alloc(0), stat };
+    const node = { path, data: data === null ? Buffer.alloc(0) : detachedBytes(data), stat };
     const isNew = !this.nodes.has(path);
     this.nodes.set(path, node);
     if (isNew || before?.stat.mzxid !== stat.mzxid) this.notify(isNew ? 'added' : 'changed', node);

@@ -333,6 +333,7 @@ export class QuorumPeer implements ElectionHost {
       this.scheduleTick();
       this.leader?.tick(nowMs);
       this.learner?.tick(nowMs);
+      this.options.history.compact();
     });
     if (this.role === null) this.timer.cancel();
   }

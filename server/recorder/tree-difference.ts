@@ -1,4 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { compareHalves, highHalf, lowHalf } from '@/lib/base/ints';
 import type { JuteReader } from '@/lib/jute/reader';
 import { openAcl, type Acl } from '@/lib/protocol/data';
@@ -162,7 +163,7 @@ export class TreeDifference implements SnapshotSink {
   private oldImage(data: Buffer | null, aclId: number): ZnodeImage {
     const { ints } = this;
     return {
-      data: data && Buffer.from(data),
+      data: data && detachedBytes(data),
       acl: aclId === openAclId ? openAcl : (this.acls.get(aclId) ?? closedAcl),
       stat: {
         czxid: this.long(column.czxid),

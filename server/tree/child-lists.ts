@@ -1,3 +1,4 @@
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import type { JuteWriter } from '@/lib/jute/writer';
 
 /** Shorter lists are encoded as fast as they are looked up. */
@@ -39,9 +40,7 @@ export class ChildLists {
       if (this.bytes + list.length <= this.bytesMax) break;
       this.drop(oldest);
     }
-    const copy = Buffer.allocUnsafeSlow(list.length);
-    list.copy(copy);
-    this.lists.set(slot, copy);
+    this.lists.set(slot, detachedBytes(list));
     this.bytes += copy.length;
   }
 

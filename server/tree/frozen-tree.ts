@@ -1,3 +1,4 @@
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import type { Acl } from '@/lib/protocol/data';
 import type { DataTree } from './data-tree';
 import { column, noSlot, rootSlot, slotInts, type SlotObserver } from './node-store';
@@ -49,7 +50,7 @@ export class FrozenTree implements SlotObserver {
       return this.close(`more than ${this.bytesMax >> 20} MiB of znodes changed meanwhile`);
     const path = nodes.path(slot);
     const row = nodes.row(slot).slice(nodes.base(slot), nodes.base(slot) + slotInts);
-    this.images.set(slot, { row, path, data: data && Buffer.from(data), acl: tree.acl(slot) });
+    this.images.set(slot, { row, path, data: data && detachedBytes(data), acl: tree.acl(slot) });
     this.slotsByPath.set(path, slot);
   }
 

@@ -1,7 +1,10 @@
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { assert } from '@/lib/base/assert';
 import { Fifo } from '@/lib/base/fifo';
 import { zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
 import type { LoggedTxn, ZabStorage } from './contract';
+
+const compactedBytesMax = 8 * 1024;
 
 /**
  * The transactions that a member has logged, and how far they are known to be committed. It outlives roles: uncommitted
@@ -18,7 +21,7 @@ export class History {
   lastCommitted: bigint;
   private readonly tail = new Fifo<LoggedTxn>();
   private readonly unsynced = new Fifo<bigint>();
-  private readonly committed = new Fifo<LoggedTxn>();
+  private readonly committed = new Fifo<{ readonly zxid: bigint; payload: Buffer }>();
   private changes = 0;
   private readonly waiting: (() => void)[] = [];
 
@@ -37,6 +40,17 @@ export class History {
     if (txn.zxid <= (this.committed.last?.zxid ?? -1n)) return;
     this.committed.push(txn);
     if (this.committed.size > this.committedMax) this.committed.shift();
+  }
+
+  /**
+   * Copies small cached transactions out of the buffers that they arrived in. On a quiet member, each would keep its own
+   * 64 KiB alive. This runs on a tick, because a busy member drops most transactions before a copy would pay.
+   */
+  compact(): void {
+    for (const txn of this.committed) {
+      const { length, buffer } = txn.payload;
+      if (length <= compactedBytesMax && buffer.byteLength > length) txn.payload = detachedBytes(txn.payload);
+    }
   }
 
   append(txn: LoggedTxn): void {

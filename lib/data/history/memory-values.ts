@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import type { ChangeDraft, ZnodeImage } from './changes';
 
 /** Holds the values of a history whose files must not have any. The oldest ones are dropped first. */
@@ -22,8 +23,7 @@ export class MemoryValues {
   withhold(change: ChangeDraft): ChangeDraft {
     const strip = (image: ZnodeImage): ZnodeImage => {
       if (image.data === null || image.data.length === 0) return image;
-      // A slice would keep the whole reply in memory.
-      this.values.set(keyOf(change.path, image), Buffer.from(image.data));
+      this.values.set(keyOf(change.path, image), detachedBytes(image.data));
       return { ...image, data: null };
     };
     const { before, after } = change;

@@ -1,3 +1,4 @@
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
@@ -170,8 +171,7 @@ export class KeptZnodes {
     const bytes = node?.data?.byteLength ?? 0;
     if (node === null || want !== 'data' || entry.data !== undefined) return;
     if (this.valueBytes + bytes > valueBytesMax) return;
-    // The value is a view of a whole batch, which must not stay in memory.
-    entry.data = { ...node, data: node.data && Buffer.from(new Uint8Array(node.data).buffer) };
+    entry.data = { ...node, data: node.data && detachedBytes(node.data) };
     this.valueBytes += bytes;
   }
 

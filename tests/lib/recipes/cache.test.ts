@@ -25,6 +25,8 @@ test('a cache mirrors the tree and reports each change once', async () => {
   expect(cache.get('/t')).toBeNull();
   for (const path of ['/t', '/t/a', '/t/a/b', '/t/c']) await make(client, path, 'x');
   await reported('added /t/a/b x');
+  // The value keeps neither its reply nor Node's buffer pool alive.
+  expect(cache.get('/t/a/b')?.data.buffer.byteLength).toBe(1);
   await reported('added /t/c x');
   expect(cache.childrenOf('/t').map(({ path }) => path)).toEqual(['/t/a', '/t/c']);
   await client.setData('/t/a/b', Buffer.from('y'), -1);

@@ -1,4 +1,5 @@
 import 'server-only';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import type { SessionView } from '@/lib/api/clusters';
 import { Listeners } from '@/lib/base/store';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -127,7 +128,7 @@ export class ClusterSession {
         }),
       credentials: settings.credentials.map(({ scheme, secret }) => ({
         scheme,
-        auth: Buffer.from(secret.reveal(), 'utf8'),
+        auth: detachedBytes(Buffer.from(secret.reveal(), 'utf8')),
       })),
     };
   }

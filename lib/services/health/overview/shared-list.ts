@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { LRUCache } from 'lru-cache';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { isAssignedTo, roleSubjectsOf, type ClusterPermissions } from '@/lib/access/roles';
 import type { Viewer } from '@/lib/access/viewer';
 import { clustersResponse, clusterView as clusterViewSchema } from '@/lib/api/clusters';
@@ -128,7 +129,8 @@ async function buildBody(key: string, build: Build): Promise<Body> {
   const empty = JSON.stringify(clustersResponse.parse({ clusters: [], ...details }));
   const plain = Buffer.from(empty.replace('"clusters":[]', () => `"clusters":[${rows.join(',')}]`));
   // Each chunk of output takes a turn of the event loop.
-  return { plain, gzipped: await promisify(gzip)(plain, { level: 3, chunkSize: 262_144 }) };
+  const gzipped = await promisify(gzip)(plain, { level: 3, chunkSize: 262_144 });
+  return { plain, gzipped: detachedBytes(gzipped) };
 }
 
 /** The lists for one access key. */

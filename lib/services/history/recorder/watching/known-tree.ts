@@ -1,4 +1,5 @@
 import 'server-only';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
@@ -167,8 +168,7 @@ export class KnownTree {
     if (image === null) return;
     const { stat, acl, data } = image;
     const isWithheld = data !== null && data.length > 0 && this.withholds(path);
-    // A slice would keep the whole reply in memory.
-    if (isWithheld) this.memory.set(path, Buffer.from(data));
+    if (isWithheld) this.memory.set(path, detachedBytes(data));
     this.db.prepare('INSERT INTO znodes VALUES (?, ?, ?, ?, ?)').run(
       path,
       packed((writer) => statRecord.write(writer, stat)),

@@ -1,5 +1,6 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import { detachedBytes } from '@/lib/protocol/detached-bytes';
 import { minuteMs } from '@/lib/base/duration';
 import { oneAtATime } from '@/lib/base/one-at-a-time';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -358,7 +359,8 @@ export class WatchReads {
     if (changes.length > 0) history.known.stage(node, isKept ? image : null);
     else history.known.put(node, isKept ? image : null);
     if (isKept || after === 'hidden') this.recent.delete(node);
-    else this.recent.set(node, { image: image && { ...image, data: image.data && Buffer.from(image.data) } });
+    else
+      this.recent.set(node, { image: image && { ...image, data: image.data && detachedBytes(image.data) } });
     if (changes.length > 0) this.waiting.charge(node, image?.stat.dataLength ?? 0, performance.now());
     const sinceOf = (change: ChangeDraft | undefined): number | null =>
       change === undefined ? null : (change.sinceMs ?? change.atMs - toleranceMs);
