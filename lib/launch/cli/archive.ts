@@ -108,10 +108,11 @@ async function restore(
   const mode = (['trial', 'takeover'] as const).find((name) => options[name] === true);
   // The owner of the data folder may not be allowed to open the archive and its key.
   let openArchive: Parameters<typeof restoreArchive>[0];
+  await using files = new AsyncDisposableStack();
   const isEncrypted = await beginsWith(readable, encryptedStart);
   if (isEncrypted) {
     const keys = keysOf(context, file, options);
-    const source = await open(readable);
+    const source = files.use(await open(readable));
     openArchive = async (copy) => {
       await decryptTo(copy, source.createReadStream(), { label: file, keys, signal });
       return Archive.open(copy, file);

@@ -163,9 +163,15 @@ export async function downloadBuild(
   const { build } = find(cluster, id);
   const { file, state } = build.view();
   if (file === null) throw new ApiError('BAD_REQUEST', `The archive is not ready. Its state is "${state}".`);
-  if (isDownloadCheck(request)) return new Response(null, { status: 204 });
+  // Nothing reads the body for HEAD, and Node throws if it collects a file that is still open.
+  if (isDownloadCheck(request) || request.method === 'HEAD') return new Response(null, { status: 204 });
   const handle = await open(build.file);
-  recordAuditEvent({ act: 'reveal', cluster: cluster.id, paths: ['/'] });
+  try {
+    recordAuditEvent({ act: 'reveal', cluster: cluster.id, paths: ['/'] });
+  } catch (error) {
+    await handle.close();
+    throw error;
+  }
   const mayRead = callerValidator(request);
   const response = downloadOf(
     async (emit) => {

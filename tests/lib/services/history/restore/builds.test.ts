@@ -85,8 +85,9 @@ const ended = (id: string): Promise<RecoveryBuild> =>
     return body.state === 'ready' || body.state === 'failed' ? (body as RecoveryBuild) : undefined;
   });
 
-function download(id: string, user = 'op'): Promise<Response> {
+function download(id: string, user = 'op', method = 'GET'): Promise<Response> {
   const request = new Request('http://127.0.0.1:3000/api', {
+    method,
     headers: { host: '127.0.0.1:3000', ...asUser(user) },
   });
   return getFile(request, { params: Promise.resolve({ cluster: 'main', id }) });
@@ -141,6 +142,8 @@ test('the archive has a folder per member with the tree at that time, and is in 
   expect(plan!.epoch).toBeGreaterThan(50_000);
   expect([readdirSync(builds), readdirSync(path.join(builds, id))]).toEqual([[id], ['archive.zip']]);
   expect([(await download(id, 'other')).status, (await download(id, 'masked')).status]).toEqual([404, 403]);
+  // A body that nobody reads would leave its file open.
+  expect(await download(id, 'op', 'HEAD')).toMatchObject({ status: 204, body: null });
 
   const response = await download(id);
   await callRoute(DELETE, 'DELETE', 'main', { params: { id }, headers });
