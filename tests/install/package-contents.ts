@@ -99,7 +99,9 @@ export function namedChunks(folder: string): string[] {
 
 /** Includes imports of types, because a package that is loaded by name at run time appears only in those. */
 export function importedPackages(): string[] {
+  const buildScripts = /^lib\/launch\/(build\.ts|keep-constants\.ts|package\/|portable\/)/;
   return sources(/^(app|components|lib|server)\/.*\.tsx?$/)
+    .filter(({ file }) => !buildScripts.test(file))
     .flatMap(({ text }) => ts.preProcessFile(text, true).importedFiles)
     .flatMap(({ fileName }) => /^(?:@\w[^/]*\/)?\w[^/]*/.exec(fileName) ?? [])
     .filter((name) => !name.startsWith('node:') && !builtinModules.includes(name));
