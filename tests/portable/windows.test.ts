@@ -237,7 +237,7 @@ test('the console needs no runtime of Visual C++, which a new Windows lacks', as
   wine.env.WINEDLLOVERRIDES = `${usual};vcruntime140,vcruntime140_1,msvcp140=native`;
   onTestFinished(() => void Object.assign(wine.env, { WINEDLLOVERRIDES: usual }));
   await startConsole('--no-browser');
-  expect((await fetch(`${url}/api/health/ready`)).status).toBe(200);
+  await expect.poll(async () => (await fetch(`${url}/api/health/ready`)).status).toBe(200);
 });
 
 test('the short start test of the workflows passes', async () => {
