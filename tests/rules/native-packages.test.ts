@@ -12,7 +12,7 @@ const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
 };
 
 /** npm can omit packages from the lock file that the system that writes it does not need (npm/cli#4828). */
-test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'])(
+test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64', 'win32-arm64'])(
   'the lock file has a %s binary for each native package of a checkout',
   (platform) => {
     const [os, cpu] = platform.split('-') as [string, string];
