@@ -56,15 +56,13 @@ export async function readArchivedAccess(
       throw error;
     }
   }
-  const reading = source();
+  await using reading = source();
   let access: ArchivedAccess | undefined;
   try {
     access = accessIn(await decryptedStart(reading, key));
   } catch {
     // The library's own error can quote the key.
     throw new Error(`The archive ${name} cannot be read. ${reason}`);
-  } finally {
-    await reading.return(undefined);
   }
   if (access === undefined) throw new Error(`An earlier release saved the archive ${name}.`);
   return access;

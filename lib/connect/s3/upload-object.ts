@@ -197,7 +197,7 @@ async function rejectStored({ destination, key }: Upload, stored: string | null)
 
 /** An object that is missing or differs from the file is uploaded once more. If it still differs, it is deleted. */
 export async function uploadObject(path: string, key: string, work: UploadWork): Promise<void> {
-  const file = await open(path);
+  await using file = await open(path);
   try {
     const upload: FileUpload = { ...work, file, key, size: (await file.stat()).size, retriesLonger: true };
     const original = await hashOf(partsOf(upload));
@@ -210,8 +210,6 @@ export async function uploadObject(path: string, key: string, work: UploadWork):
     await rejectStored(upload, stored);
   } catch (error) {
     throw work.signal.aborted ? storageError(work.destination(), 'the upload was stopped') : error;
-  } finally {
-    await file.close();
   }
 }
 

@@ -104,7 +104,7 @@ export async function makeBackup(
   const pathOf = (name: string): string => path.join(/* turbopackIgnore: true */ folder, name);
   const draftName = `${backupFileName(owner, began, true)}.${randomUUID().slice(0, 8)}${unfinishedExtension}`;
   const unfinished = pathOf(draftName);
-  const guard = onInterrupt?.(() => rmSync(unfinished, { force: true }));
+  using _guard = onInterrupt?.(() => rmSync(unfinished, { force: true }));
   try {
     await removeAbandoned(folder, owner.mark, began);
     const disk = createWriteStream(unfinished, { flags: 'wx', mode: backupFileMode, flush: true });
@@ -118,7 +118,5 @@ export async function makeBackup(
   } catch (error) {
     await unlink(unfinished).catch(() => undefined);
     throw toFolderError(error, folder);
-  } finally {
-    guard?.[Symbol.dispose]();
   }
 }

@@ -55,7 +55,7 @@ export async function decryptTo(file: string, chunks: AsyncIterable<Buffer>, how
       throw error;
     }
   }
-  const reading = source();
+  await using reading = source();
   async function* plain(): AsyncGenerator<Uint8Array> {
     try {
       yield* chunksOf(await decrypter.decrypt(webStreamOf(reading)));
@@ -68,9 +68,5 @@ export async function decryptTo(file: string, chunks: AsyncIterable<Buffer>, how
       throw damaged(label, 'it is truncated, or was changed after it was encrypted');
     }
   }
-  try {
-    await pipeline(plain, createWriteStream(file, { flags: 'wx', mode: 0o600 }), { signal });
-  } finally {
-    await reading.return(undefined);
-  }
+  await pipeline(plain, createWriteStream(file, { flags: 'wx', mode: 0o600 }), { signal });
 }

@@ -146,7 +146,7 @@ export async function withAccounts<T>(
   const by = systemUser();
   becomeOwnerOfAccounts(dataDir);
   warnIfReplaced(dataDir);
-  const db = (() => {
+  using db = (() => {
     try {
       return openCliAccounts(dataDir, options);
     } catch (cause) {
@@ -176,8 +176,6 @@ export async function withAccounts<T>(
       `The console's disk is full or read-only (${dataDir}), so the command did not finish. Free some space there, and run it again.`,
       { cause },
     );
-  } finally {
-    db.close();
   }
 }
 

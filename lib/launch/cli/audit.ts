@@ -26,15 +26,11 @@ function verifyAudit(context: CliContext, options: Options): void {
   const { dataDir } = readCliConfig(context, options);
   if (statSync(accountsFile(dataDir), { throwIfNoEntry: false }) === undefined)
     throw new StartupError(`${dataDir} has no audit log. Name the console's data folder with --data.`);
-  const db = openAccounts(dataDir);
-  try {
-    const { lines, first, last, fault } = new Audit(db).check(options.has);
-    if (fault === null && lines === 0)
-      throw new StartupError(`The audit log in ${dataDir} has no entries, so nothing was verified.`);
-    print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);
-    if (fault === null && first !== null) printError(`The oldest is ${first}, the newest ${last}.`);
-    process.exitCode = fault === null ? 0 : 1;
-  } finally {
-    db.close();
-  }
+  using db = openAccounts(dataDir);
+  const { lines, first, last, fault } = new Audit(db).check(options.has);
+  if (fault === null && lines === 0)
+    throw new StartupError(`The audit log in ${dataDir} has no entries, so nothing was verified.`);
+  print(fault === null ? `${lines} lines, none is missing.` : `${fault}.`);
+  if (fault === null && first !== null) printError(`The oldest is ${first}, the newest ${last}.`);
+  process.exitCode = fault === null ? 0 : 1;
 }

@@ -14,19 +14,15 @@ const initial: readonly (readonly [path: string, text: string])[] = [
 
 /** Creates the missing znodes at `root`, relative to the chroot. Returns false if the chroot does not exist. */
 export async function createInitialZnodes(connection: ConnectionString, root: string): Promise<boolean> {
-  const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
+  await using client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
   client.connect();
-  try {
-    for (const [path, text] of initial) {
-      try {
-        await client.create(root + path, Buffer.from(text), openAcl, 'persistent');
-      } catch (error) {
-        if (isKeeperError(error, 'NONODE')) return false;
-        if (!isKeeperError(error, 'NODEEXISTS')) throw error;
-      }
+  for (const [path, text] of initial) {
+    try {
+      await client.create(root + path, Buffer.from(text), openAcl, 'persistent');
+    } catch (error) {
+      if (isKeeperError(error, 'NONODE')) return false;
+      if (!isKeeperError(error, 'NODEEXISTS')) throw error;
     }
-    return true;
-  } finally {
-    await client.close();
   }
+  return true;
 }

@@ -45,7 +45,7 @@ class Spool {
     if (this.failure !== null) throw this.failure.error;
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     this.file?.close();
   }
 
@@ -89,11 +89,7 @@ export async function withSpool(
   requireWanted: () => void,
   write: (emit: Emit) => Promise<void>,
 ): Promise<void> {
-  const spool = new Spool(emit, requireWanted);
-  try {
-    await write(spool.write);
-    await spool.finish();
-  } finally {
-    spool.close();
-  }
+  using spool = new Spool(emit, requireWanted);
+  await write(spool.write);
+  await spool.finish();
 }

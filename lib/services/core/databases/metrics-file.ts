@@ -28,15 +28,12 @@ export const openMetricsFile = (): Db =>
 /** Returns the copies of the records, for a journal that has none. Call it before the metrics database is in use. */
 export function recoverEnsembles(): Ensemble[] {
   if (!existsSync(metricsFile())) return [];
-  let db: Db | undefined;
   try {
-    db = openMetricsFile();
+    using db = openMetricsFile();
     // The lost lineage may have shown that members have answered, so another address is not just a correction.
     return readCopies(db).map((one) => ({ ...one, evidence: one.evidence ?? noFacts }));
   } catch (error) {
     consoleHost().log.error({ event: 'ensemblesNotRecovered', err: error }, 'former cluster ids are unknown');
     return [];
-  } finally {
-    db?.close();
   }
 }

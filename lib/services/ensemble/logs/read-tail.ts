@@ -30,17 +30,13 @@ const withoutFirstLine = (text: string): string => text.slice(text.indexOf('\n')
 
 async function fileTail(file: string): Promise<Tail> {
   // Opening a pipe would otherwise wait for a writer.
-  const handle = await open(file, constants.O_RDONLY | constants.O_NONBLOCK);
-  try {
-    const stats = await handle.stat();
-    if (!stats.isFile()) return failed(localize('logs.faults.file', { file, why: 'not a file' }));
-    const start = Math.max(0, stats.size - logTailChars);
-    const { buffer, bytesRead } = await handle.read(Buffer.alloc(stats.size - start), { position: start });
-    const text = buffer.toString('utf8', 0, bytesRead);
-    return { text: start > 0 ? withoutFirstLine(text) : text, modifiedAt: stats.mtimeMs, fault: null };
-  } finally {
-    await handle.close();
-  }
+  await using handle = await open(file, constants.O_RDONLY | constants.O_NONBLOCK);
+  const stats = await handle.stat();
+  if (!stats.isFile()) return failed(localize('logs.faults.file', { file, why: 'not a file' }));
+  const start = Math.max(0, stats.size - logTailChars);
+  const { buffer, bytesRead } = await handle.read(Buffer.alloc(stats.size - start), { position: start });
+  const text = buffer.toString('utf8', 0, bytesRead);
+  return { text: start > 0 ? withoutFirstLine(text) : text, modifiedAt: stats.mtimeMs, fault: null };
 }
 
 type Run = (control: Parameters<typeof runLocally>[2]) => ReturnType<typeof runLocally>;

@@ -65,17 +65,13 @@ async function requireRefusal(client: ZooKeeperClient): Promise<void> {
 }
 
 async function readAs(cluster: ClusterSettings, auth: string): Promise<string> {
-  const client = new ZooKeeperClient({
+  await using client = new ZooKeeperClient({
     connection: { members: cluster.members, chroot: cluster.chroot },
     sessionTimeoutMs: cluster.sessionTimeoutMs,
     credentials: [{ scheme: 'digest', auth: Buffer.from(auth) }],
   });
   client.connect();
-  try {
-    return firstLine((await client.getData(guidePath)).value.data);
-  } finally {
-    await client.close();
-  }
+  return firstLine((await client.getData(guidePath)).value.data);
 }
 
 export const znodeScripts = { versions, acl };

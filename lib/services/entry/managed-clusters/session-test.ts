@@ -127,7 +127,7 @@ async function testOpenSession(
 
 export async function testSession(context: TestContext, member: Member): Promise<SessionTest> {
   const { chroot, sasl, credentials } = context.cluster;
-  const client = new ZooKeeperClient({
+  await using client = new ZooKeeperClient({
     connection: { members: [member], chroot },
     sessionTimeoutMs: 10_000,
     connectTimeoutMs: stepMs,
@@ -140,13 +140,9 @@ export async function testSession(context: TestContext, member: Member): Promise
     })),
   });
   const startedAt = performance.now();
-  try {
-    const { state, fault } = await firstOutcome(client, stepMs);
-    const ms = performance.now() - startedAt;
-    if (state === 'connected') return await testOpenSession(context, client, ms);
-    const login = refusedLogin(fault);
-    return login === null ? { session: null } : { session: { status: 'ok', ms }, login };
-  } finally {
-    await client.close();
-  }
+  const { state, fault } = await firstOutcome(client, stepMs);
+  const ms = performance.now() - startedAt;
+  if (state === 'connected') return await testOpenSession(context, client, ms);
+  const login = refusedLogin(fault);
+  return login === null ? { session: null } : { session: { status: 'ok', ms }, login };
 }

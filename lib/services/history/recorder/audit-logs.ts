@@ -69,21 +69,17 @@ export class AuditLogs {
   }
 
   private async read(file: string): Promise<void> {
-    const handle = await open(file, 'r');
-    try {
-      const { size } = await handle.stat();
-      const known = this.offsets.get(file) ?? Math.max(0, size - firstBytesMax);
-      // A shorter file is a new one with the same name.
-      const from = known > size ? 0 : known;
-      const bytes = Buffer.alloc(Math.min(size - from, bytesPerPoll));
-      const { bytesRead } = await handle.read(bytes, 0, bytes.length, from);
-      const whole = bytes.subarray(0, bytesRead).lastIndexOf(10) + 1;
-      // A line that is longer than one read is skipped.
-      this.offsets.set(file, from + (whole === 0 && bytesRead === bytesPerPoll ? bytesRead : whole));
-      this.note(bytes.toString('utf8', 0, whole));
-    } finally {
-      await handle.close();
-    }
+    await using handle = await open(file, 'r');
+    const { size } = await handle.stat();
+    const known = this.offsets.get(file) ?? Math.max(0, size - firstBytesMax);
+    // A shorter file is a new one with the same name.
+    const from = known > size ? 0 : known;
+    const bytes = Buffer.alloc(Math.min(size - from, bytesPerPoll));
+    const { bytesRead } = await handle.read(bytes, 0, bytes.length, from);
+    const whole = bytes.subarray(0, bytesRead).lastIndexOf(10) + 1;
+    // A line that is longer than one read is skipped.
+    this.offsets.set(file, from + (whole === 0 && bytesRead === bytesPerPoll ? bytesRead : whole));
+    this.note(bytes.toString('utf8', 0, whole));
   }
 
   private note(text: string): void {
