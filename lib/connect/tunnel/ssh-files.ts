@@ -53,7 +53,7 @@ function globExpression(segment: string): RegExp {
   const source = segment.replace(/\[(!?)(.[^\]]*)\]|\\?./g, (piece, not?: string, set?: string) => {
     if (set !== undefined) return `[${not ? '^' : ''}${set.replace(/[\\\]^]/g, '\\$&')}]`;
     if (piece === '*') return '.*';
-    return piece === '?' ? '.' : piece.slice(-1).replace(/[^\w]/, '\\$&');
+    return piece === '?' ? '.' : RegExp.escape(piece.slice(-1));
   });
   return new RegExp(`^${segment.startsWith('.') ? '' : '(?!\\.)'}${source}$`);
 }

@@ -1,7 +1,7 @@
 /** Converts an OpenSSH pattern, in which `*` is any text and `?` is one character. */
 export function wildcardExpression(pattern: string): RegExp {
   const source = pattern
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
+    .replace(/[^*?]+/g, RegExp.escape)
     .replaceAll('?', '.')
     .replace(/\*+/g, '.*');
   return new RegExp(`^${source}$`);

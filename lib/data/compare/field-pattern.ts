@@ -51,10 +51,8 @@ export const mentionedName = ({ names }: FieldPattern): string | undefined =>
 export function isMentioned(pattern: FieldPattern, text: string, after = '(?![a-z0-9])'): boolean {
   const name = mentionedName(pattern);
   if (name === undefined) return true;
-  return new RegExp(`(?<![a-z0-9])${escapeRegExp(name)}${after}`, 'i').test(text);
+  return new RegExp(`(?<![a-z0-9])${RegExp.escape(name)}${after}`, 'i').test(text);
 }
-
-export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** A node of the prefix tree of all patterns, so that a value is walked once for any number of rules. */
 interface State<Pattern> {

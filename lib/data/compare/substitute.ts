@@ -6,7 +6,7 @@ import { structureOf } from '@/lib/data/formats/structure';
 import type { Misread } from '@/lib/data/formats/write/misread';
 import type { Insertion } from '@/lib/data/formats/write/parts';
 import { writeMatches } from '@/lib/data/formats/write/write-matches';
-import { isMentioned, escapeRegExp, select } from './field-pattern';
+import { isMentioned, select } from './field-pattern';
 import type { FieldReplacement, Replacement, ValueRules } from './rules';
 
 /** Applies the substitution rules to a value of the left side, and reports each replacement. Pure. */
@@ -23,7 +23,7 @@ const growthMax = 1_048_576;
 /** A rule never matches a part of a longer number: `5` is not in `15` or `2.5.1`, and `db1` is not in `db10`. */
 function expressionOf(from: string): string {
   if (/^\d+$/.test(from)) return String.raw`(?<!\d\.?)${from}(?!\.?\d)`;
-  return `${/^\d/.test(from) ? '(?<!\\d)' : ''}${escapeRegExp(from)}${/\d$/.test(from) ? '(?!\\d)' : ''}`;
+  return `${/^\d/.test(from) ? '(?<!\\d)' : ''}${RegExp.escape(from)}${/\d$/.test(from) ? '(?!\\d)' : ''}`;
 }
 
 /** Finds all words at once, the longest first, so that no replacement is replaced again. */

@@ -28,8 +28,7 @@ export function auditedClient(text: string): KnownClient | null {
 async function filesOf(pattern: string): Promise<string[]> {
   const name = path.basename(pattern);
   if (!name.includes('*')) return [pattern];
-  const parts = name.split('*').map((part) => part.replace(/[.+?^${}()|[\]\\]/g, '\\$&'));
-  const fits = new RegExp(`^${parts.join('.*')}$`);
+  const fits = new RegExp(`^${name.split('*').map(RegExp.escape).join('.*')}$`);
   const folder = path.dirname(pattern);
   return (await readdir(folder)).filter((one) => fits.test(one)).map((one) => path.join(folder, one));
 }
