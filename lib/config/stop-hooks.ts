@@ -68,9 +68,9 @@ export class StopHooks {
       unfinished -= 1;
     });
     // The timer keeps the process alive, so that the later phases run even if a hook waits for nothing.
-    let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
-    await Promise.race([Promise.all(ends), timeout]);
+    const late = Promise.withResolvers<void>();
+    const timer = setTimeout(late.resolve, limitMs);
+    await Promise.race([Promise.all(ends), late.promise]);
     clearTimeout(timer);
     if (unfinished > 0)
       this.log.warn({ event: 'stopPhaseTimedOut', phase, unfinished }, 'a service did not stop in time');

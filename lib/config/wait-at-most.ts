@@ -1,8 +1,9 @@
 /** Waits for `work`, but no longer than `ms`. The work goes on, and the timer does not keep the process alive. */
 export async function waitAtMost(ms: number, work: Promise<unknown>): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
+  const late = Promise.withResolvers<void>();
+  const timer = setTimeout(late.resolve, ms).unref();
   try {
-    await Promise.race([work, new Promise((resolve) => (timer = setTimeout(resolve, ms).unref()))]);
+    await Promise.race([work, late.promise]);
   } finally {
     clearTimeout(timer);
   }

@@ -111,8 +111,7 @@ async function untilServing(
   const voters = started.filter(({ member }) => member.role === 'participant').length;
   const spare = voters - (Math.floor(voters / 2) + 1);
   let votersEnded = 0;
-  let fail: (fault: StartupError) => void = () => undefined;
-  const noQuorum = new Promise<never>((_, reject) => (fail = reject));
+  const { promise: noQuorum, reject: fail } = Promise.withResolvers<never>();
   const each = started.map(async ({ member, process }) => {
     const first = await process.firstStart();
     if ('mode' in first) {

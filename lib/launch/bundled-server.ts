@@ -81,18 +81,15 @@ export function unusableFolderError(what: string, folder: string, cause: unknown
 
 /** Returns the result of `work`, or null after the startup timeout. Rejects if the start is cancelled. */
 export async function withStartupTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
-  let timer: NodeJS.Timeout | undefined;
-  let onAbort: (() => void) | undefined;
-  const timeout = new Promise<null>((resolve, reject) => {
-    timer = setTimeout(() => resolve(null), readyTimeoutMs);
-    onAbort = () => reject(new StartupError('Stopped while starting.'));
-    if (signal.aborted) onAbort();
-    signal.addEventListener('abort', onAbort);
-  });
+  const { promise: timeout, resolve, reject } = Promise.withResolvers<null>();
+  const timer = setTimeout(() => resolve(null), readyTimeoutMs);
+  const onAbort = (): void => reject(new StartupError('Stopped while starting.'));
+  if (signal.aborted) onAbort();
+  signal.addEventListener('abort', onAbort);
   try {
     return await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
-    signal.removeEventListener('abort', onAbort!);
+    signal.removeEventListener('abort', onAbort);
   }
 }

@@ -37,11 +37,12 @@ export class ProbeConnection {
   session: OpenSession | null = null;
   /** No process listened on the member's port. */
   isPortClosed = false;
+  private readonly opening = Promise.withResolvers<ConnectionEnd | null>();
+  private readonly ending = Promise.withResolvers<ConnectionEnd>();
   /** Resolves with null when the session is open, or with the reason why it did not open. */
-  readonly opened: Promise<ConnectionEnd | null>;
-  readonly ended: Promise<ConnectionEnd>;
-  private onOpened!: (end: ConnectionEnd | null) => void;
-  private onEnded: ((end: ConnectionEnd) => void) | null = null;
+  readonly opened = this.opening.promise;
+  readonly ended = this.ending.promise;
+  private hasEnded = false;
   private stream: Duplex | undefined;
   private xid = 0;
   private waiting: ((reply: ProbeReply | null) => void)[] = [];
@@ -60,8 +61,6 @@ export class ProbeConnection {
     key: SessionKey,
     withinMs: number,
   ) {
-    this.opened = new Promise((resolve) => (this.onOpened = resolve));
-    this.ended = new Promise((resolve) => (this.onEnded = resolve));
     const late = () => this.end('lost', `did not open a session within ${withinMs} ms`);
     this.deadline = setTimeout(late, withinMs).unref();
     this.incoming = new Incoming(
@@ -112,7 +111,7 @@ export class ProbeConnection {
     clearTimeout(this.deadline);
     this.session = session;
     this.pulse.begin(session.timeoutMs / 3);
-    this.onOpened(null);
+    this.opening.resolve(null);
   }
 
   /** The time since the member last sent something. */
@@ -122,7 +121,7 @@ export class ProbeConnection {
 
   /** Resolves with null if the connection ends first. */
   request(code: number, body: Uint8Array | null): Promise<ProbeReply | null> {
-    if (this.onEnded === null) return Promise.resolve(null);
+    if (this.hasEnded) return Promise.resolve(null);
     this.xid = (this.xid % 0x7fff_ffff) + 1;
     this.pulse.noteSent();
     this.send(frameOf(this.xid, code, body));
@@ -146,16 +145,15 @@ export class ProbeConnection {
 
   /** Closes the connection, but not the session. */
   end(kind: ConnectionEnd['kind'], fault: string): void {
-    const { onEnded } = this;
-    if (onEnded === null) return;
-    this.onEnded = null;
+    if (this.hasEnded) return;
+    this.hasEnded = true;
     clearTimeout(this.deadline);
     this.pulse.end();
     this.incoming.handshake.abandon();
     this.incoming.clear();
     this.link.abandon();
-    onEnded({ kind, fault });
-    this.onOpened({ kind, fault });
+    this.ending.resolve({ kind, fault });
+    this.opening.resolve({ kind, fault });
     for (const resolve of this.waiting.splice(0)) resolve(null);
   }
 }

@@ -77,8 +77,7 @@ export async function play(cluster: ClusterSettings, scene: SceneId): Promise<Gu
 
 function begin(scene: SceneId): Playing {
   const run: SceneRun = { scene, startedAt: clock.now(), state: 'running', moments: [], fault: null };
-  let cue: () => void = () => undefined;
-  const cued = new Promise<void>((resolve) => (cue = resolve));
+  const { promise: cued, resolve: cue } = Promise.withResolvers<void>();
   return { run, cue, cued, end: new AbortController(), finished: Promise.resolve() };
 }
 
