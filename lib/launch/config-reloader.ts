@@ -1,6 +1,5 @@
 import { parseDocument } from 'yaml';
 import type { ConfigurationStatus, MissingSecret } from '@/lib/api/configuration';
-import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import { ConfigError, type ConfigIssue } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
@@ -131,7 +130,7 @@ export class ConfigReloader implements Reloader {
   private reportMissingSecrets(text: string): MissingSecret[] {
     const { log } = consoleHost();
     const before = new Map(this.status.missingSecrets?.map(({ file, since }) => [file, since]));
-    const byFile = groupBy(this.memory.missing, ({ file }) => file);
+    const byFile = Map.groupBy(this.memory.missing, ({ file }) => file);
     for (const file of before.keys())
       if (!byFile.has(file))
         log.info({ event: 'secretNoLongerKept', file }, 'a missing secret file is back, or no longer in use');

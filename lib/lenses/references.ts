@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type LocalizedText, type Znode } from './lens';
 import { figure, listSome, shorten } from './phrases';
@@ -150,7 +149,7 @@ export function loopbackFindings(all: readonly Announcement[], setting: string):
 }
 
 function sameAddressFindings(all: readonly Announcement[], setting: string): Finding[] {
-  const groups = [...groupBy(all, ({ address }) => address)];
+  const groups = [...Map.groupBy(all, ({ address }) => address)];
   const shared = groups.filter(([address, own]) => address !== '' && own.length > 1);
   return shared.slice(0, 3).map(([address, own]): Finding => {
     const distinct = [...new Set(own.map(({ name }) => name))];

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText, SkippedCheck } from './lens';
 
 /** A problem must not end because things got worse, so a report names the checks that a graver state rules out. */
@@ -12,7 +11,7 @@ export type WhySkipped = (subject: string | undefined, kind?: string) => Localiz
 export function whySkippedIn(skipped: readonly SkippedCheck[] = []): WhySkipped {
   let bySubject: ReadonlyMap<string | undefined, readonly SkippedCheck[]> | undefined;
   return (name, kind) => {
-    const checks = (bySubject ??= groupBy(skipped, ({ subject }) => subject));
+    const checks = (bySubject ??= Map.groupBy(skipped, ({ subject }) => subject));
     const names = name === undefined ? [name] : [name, everySubject(name.split(' ')[0]!)];
     const own = names.flatMap((one) => checks.get(one) ?? []);
     return own.find(({ kinds }) => kind === undefined || (kinds?.includes(kind) ?? true))?.why ?? null;

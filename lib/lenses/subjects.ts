@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { say, type Finding, type LensReader, type Subject } from './lens';
 import { figure, shorten } from './phrases';
 
@@ -40,7 +39,7 @@ export function withSubjectLimit(
 ): Finding[] {
   const notes = findings.filter(({ tone }) => tone === 'note');
   const ranked = [...findings.filter(isCritical), ...findings.filter(({ tone }) => tone === 'warn')];
-  const subjects = [...groupBy(ranked, ({ subject }) => subject?.name).values()];
+  const subjects = [...Map.groupBy(ranked, ({ subject }) => subject?.name).values()];
   if (subjects.length <= subjectsMax) return [...findings];
   const rest = subjects.slice(subjectsMax).flat();
   for (const { path } of rest) reader.noteSkipped(path);

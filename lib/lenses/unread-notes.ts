@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import type { UnreadReason } from '@/lib/base/unread-reasons';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from './lens';
@@ -66,7 +65,7 @@ const next = say(
 
 /** Returns one note for each reason. */
 export function unreadNotes(root: string, unread: readonly Unread[]): Finding[] {
-  return [...groupBy(unread, ({ reason }) => reason)].map(([reason, own]) => {
+  return [...Map.groupBy(unread, ({ reason }) => reason)].map(([reason, own]) => {
     const paths = reason === 'role' ? [root] : own.map(({ path }) => path).sort();
     return {
       kind: reason === 'damaged' ? reason : `unread ${reason}`,

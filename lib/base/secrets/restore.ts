@@ -1,4 +1,3 @@
-import { groupBy } from '../group-by';
 import { findSecrets } from './find';
 import { placeholder, replaceSpans } from './hide';
 import type { SecretSpan } from './scan';
@@ -33,7 +32,7 @@ interface Side {
 
 function sideOf(text: string, path: string): Side {
   const spans = findSecrets(text, path);
-  return { text, spans, byName: groupBy(spans, ({ name }) => name) };
+  return { text, spans, byName: Map.groupBy(spans, ({ name }) => name) };
 }
 
 /** Returns the texts before, between and after the secrets. */

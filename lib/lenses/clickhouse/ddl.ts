@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
@@ -110,7 +109,7 @@ function hostFindings(late: readonly Query[]): Finding[] {
   const waits = late.flatMap((query) =>
     [...query.notStarted, ...query.working].map((host) => ({ host, query })),
   );
-  return [...groupBy(waits, ({ host }) => host)].map(([host, own]) =>
+  return [...Map.groupBy(waits, ({ host }) => host)].map(([host, own]) =>
     waitFinding(
       host,
       own.map(({ query }) => query),

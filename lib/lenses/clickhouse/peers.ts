@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { counted, figure, shorten } from '../phrases';
@@ -11,7 +10,7 @@ import type { Table } from './sql';
 
 /** One server can have several replicas of a table, under different names and with one session. */
 function oneForEachServer(active: readonly Replica[]): Replica[] {
-  const servers = groupBy(active, ({ interserver, session }) => `${session} ${interserver}`);
+  const servers = Map.groupBy(active, ({ interserver, session }) => `${session} ${interserver}`);
   return [...servers.values()].flatMap((own) =>
     own.filter(({ database, table }) => database === own[0]!.database && table === own[0]!.table),
   );

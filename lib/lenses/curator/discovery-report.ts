@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, parentPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
 import {
@@ -51,12 +50,12 @@ function offFinding({ service, address, flavour, session, path }: CuratorInstanc
 }
 
 const outOfService = (instances: readonly CuratorInstance[]): Finding[] =>
-  [...groupBy(instances, ({ service }) => service).values()]
+  [...Map.groupBy(instances, ({ service }) => service).values()]
     .filter((own) => own.every(({ isOff }) => isOff))
     .map(([first]) => offFinding(first!));
 
 function sameHost(root: string, instances: readonly CuratorInstance[]): Finding[] {
-  const byService = groupBy(instances, ({ service }) => service);
+  const byService = Map.groupBy(instances, ({ service }) => service);
   const risky = [...byService].filter(
     ([, own]) => own.length > 1 && own[0]!.host !== '' && own.every(({ host }) => host === own[0]!.host),
   );

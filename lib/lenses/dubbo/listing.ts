@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { registryFilterOf, type RegistryView } from '@/lib/base/registry-filter';
 import type { Directory, InterfaceSummary, Registered } from './directory';
 
@@ -40,8 +39,8 @@ function groupsOf(
   providers: readonly Registered[],
   consumers: readonly Registered[],
 ): Group[] {
-  const provided = groupBy(providers, (one) => one[field]);
-  const consumed = groupBy(consumers, (one) => one[field]);
+  const provided = Map.groupBy(providers, (one) => one[field]);
+  const consumed = Map.groupBy(consumers, (one) => one[field]);
   const names = [...new Set([...provided.keys(), ...consumed.keys()])].sort(compare);
   return names.slice(0, listedMax).map((name) => {
     const provides = provided.get(name) ?? [];

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from '../lens';
 import { counted, figure, listSome, shorten, shownNames } from '../phrases';
@@ -23,7 +22,7 @@ export function consumerCount(needs: readonly Need[]): number {
   const processes = needs.flatMap(({ demand }) =>
     demand.consumers.map((one) => `${one.address} ${parameterOf(one, 'application')}`),
   );
-  const counts = [...groupBy(needs, ({ of }) => of).values()].map((own) =>
+  const counts = [...Map.groupBy(needs, ({ of }) => of).values()].map((own) =>
     own.reduce((sum, { demand }) => sum + demand.consumers.length, 0),
   );
   return counts.reduce((most, count) => Math.max(most, count), new Set(processes).size);
@@ -145,7 +144,7 @@ export function outageFindings(
   });
   if (owners.missed.size === 0 && needs.length === 0) return [];
   const byApplication = interfacesByApplication(owners);
-  const byName = groupBy(needs, ({ name }) => name);
+  const byName = Map.groupBy(needs, ({ name }) => name);
   const byPath = new Map(interfaces.map((one) => [one.znode, one]));
   return [...new Set([...byName.keys(), ...owners.missed.keys()])].flatMap((name) => {
     const owned = (byApplication.get(name) ?? []).filter(({ path }) => mayRead(path));

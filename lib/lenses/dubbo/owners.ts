@@ -1,6 +1,5 @@
 import type { VerdictReason } from '@/lib/base/dubbo-verdicts';
 import { dayMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import { isEnabled, parameterOf, type Entry } from './entries';
 import type { Reference } from './matching';
 import { anyKey, type Owners, type Ownership, type UnmetReference } from './ownership';
@@ -41,7 +40,7 @@ const provided = new WeakMap<readonly Entry[], Provided>();
 function providedOf({ name, providers }: Interface): Provided {
   const known = provided.get(providers);
   if (known !== undefined) return known;
-  const byKey = groupBy(providers, (one) =>
+  const byKey = Map.groupBy(providers, (one) =>
     keyOf(name, { group: parameterOf(one, 'group'), version: parameterOf(one, 'version') }),
   );
   const own = {
@@ -168,6 +167,6 @@ export function interfacesByApplication({ interfaces }: Owners): Map<string, Own
   const pairs = [...interfaces.values()].flatMap((one) =>
     distinct([...one.applications, ...[...one.offers.values()].flat()]).map((name) => ({ name, one })),
   );
-  const groups = groupBy(pairs, ({ name }) => name);
+  const groups = Map.groupBy(pairs, ({ name }) => name);
   return new Map([...groups].map(([name, own]) => [name, own.map(({ one }) => one)]));
 }

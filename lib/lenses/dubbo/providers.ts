@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { say, type Finding, type LensReader } from '../lens';
 import { derivedFrom } from '../listing';
 import { listSome } from '../phrases';
@@ -14,7 +13,7 @@ function replaced({ providers }: Interface): Entry[] {
   if (new Set(providers.map(({ address }) => address)).size === providers.length) return [];
   const keyOf = (one: Entry) => `${one.address} ${JSON.stringify(offerOf(one))}`;
   const startOf = (one: Entry) => Number(parameterOf(one, 'timestamp'));
-  return [...groupBy(providers, keyOf).values()].flatMap((own) => {
+  return [...Map.groupBy(providers, keyOf).values()].flatMap((own) => {
     const newest = own.reduce((latest, one) => Math.max(latest, startOf(one)), -Infinity);
     return own.filter((one) => startOf(one) < newest);
   });

@@ -1,5 +1,4 @@
 import { verdictStates } from '@/lib/base/dubbo-verdicts';
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readListing } from '../listing';
@@ -80,7 +79,7 @@ async function readCategory(reader: LensReader, parent: string): Promise<Categor
 
 /** Hundreds of consumers have only a few references, so each reference is judged once. */
 function demandsOf(consumers: readonly Entry[], available: ServiceProviders): Demand[] {
-  const same = groupBy(consumers, (one) => Object.values(referenceOf(one)).join('\n'));
+  const same = Map.groupBy(consumers, (one) => Object.values(referenceOf(one)).join('\n'));
   return [...same.values()].flatMap((own) => {
     const reference = referenceOf(own[0]!);
     const verdict = judge(reference, available);

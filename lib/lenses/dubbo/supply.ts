@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { isName } from '../values';
 import {
@@ -60,7 +59,7 @@ async function readAll(applications: Applications, query: SupplyQuery): Promise<
   const isShared = ({ isElsewhere, folder }: DubboInstance): boolean =>
     isElsewhere && folder === servicesOf(root);
   const taken = instances.some(isShared) ? await applications.whole.mappedTo(name, defaultRootOf(root)) : [];
-  const byAddress = groupBy(instances.length === 0 ? [] : providers, hostAndPortOf);
+  const byAddress = Map.groupBy(instances.length === 0 ? [] : providers, hostAndPortOf);
   return {
     declared: [
       { path: joinPath(root, `mapping/${name}`), applications: mapped ?? [] },

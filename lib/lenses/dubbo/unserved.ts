@@ -1,5 +1,4 @@
 import type { VerdictReason } from '@/lib/base/dubbo-verdicts';
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from '../lens';
 import { counted, figure, listSome, shorten } from '../phrases';
@@ -189,8 +188,8 @@ export function unservedFindings(interfaces: readonly Interface[], owners: Owner
   const hidden = interfaces.flatMap((of) =>
     of.demands.flatMap((demand) => (discoveryReasons.includes(demand.verdict.reason) ? { of, demand } : [])),
   );
-  const byReference = groupBy(needs, ({ subject, demand }) => `${demand.verdict.reason} ${subject}`);
-  const byApplication = groupBy(hidden, (one) => `${one.demand.verdict.reason} ${discoveredIn(one)}`);
+  const byReference = Map.groupBy(needs, ({ subject, demand }) => `${demand.verdict.reason} ${subject}`);
+  const byApplication = Map.groupBy(hidden, (one) => `${one.demand.verdict.reason} ${discoveredIn(one)}`);
   return [
     ...[...byReference.values()].map((own) => unmetFinding(own, owners)),
     ...[...byApplication.values()].map(discoveryFinding),

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { harmless, type Preconditions } from '../command';
 import { say, type Cell, type Finding, type LensReader, type LocalizedText, type Table } from '../lens';
@@ -131,7 +130,7 @@ export function replicationFindings(
   const { peers, queues, queuesPath, hasAllQueues } = replication;
   const findings = orphanFindings(replication);
   const unclaimed = queues.filter(({ isServerDown, logs }) => isServerDown && logs > 0);
-  for (const [address, own] of groupBy(unclaimed, ({ server }) => serverNamed(server).text)) {
+  for (const [address, own] of Map.groupBy(unclaimed, ({ server }) => serverNamed(server).text)) {
     const first = own[0]!;
     const downClause = downClauseOf(serverNamed(first.server), servers) ?? say('which is down', '已离线');
     const pending = pendingIn(own, hasAllQueues);
@@ -157,7 +156,7 @@ export function replicationFindings(
       isBrief: true,
     });
   }
-  const queuesByPeer = groupBy(queues, ({ peer }) => peer);
+  const queuesByPeer = Map.groupBy(queues, ({ peer }) => peer);
   for (const peer of peers) {
     const own = queuesByPeer.get(peer.id) ?? [];
     const pending = pendingIn(own, hasAllQueues);

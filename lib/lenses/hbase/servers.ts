@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type LocalizedText, type Subject, type Znode } from '../lens';
 import { derivedFrom, readBacklog, readListing, type Listing } from '../listing';
@@ -133,7 +132,7 @@ async function ownerFindings(
       },
     ];
   });
-  const byServer = groupBy(findings, ({ subject }) => subject?.name);
+  const byServer = Map.groupBy(findings, ({ subject }) => subject?.name);
   return [...byServer.values()].flatMap((own) => firstFindings(own, taskFindingsMax));
 }
 
@@ -182,7 +181,7 @@ async function drainingFindings(reader: LensReader, root: string, live: Servers)
 async function registrationFindings(reader: LensReader, live: Servers): Promise<Finding[]> {
   const holders = await readHolders(reader, live.path, live.names);
   const ephemeral = holders.filter(({ session }) => session !== 0n);
-  const twice = [...groupBy(ephemeral, ({ name }) => hostOf(name))].filter(([, own]) => own.length > 1);
+  const twice = [...Map.groupBy(ephemeral, ({ name }) => hostOf(name))].filter(([, own]) => own.length > 1);
   const names = listSome(twice.map(([host]) => host));
   return [
     ...persistentFindings(say('A region server', '有 RegionServer'), holders),

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LocalizedText } from '../lens';
@@ -134,7 +133,7 @@ function offline(cluster: Cluster, topic: Topic, found: readonly Partition[]): F
 }
 
 export function offlineTopics(cluster: Cluster): Finding[] {
-  const topics = groupBy(cluster.partitions.filter(isOffline), ({ topic }) => topic);
+  const topics = Map.groupBy(cluster.partitions.filter(isOffline), ({ topic }) => topic);
   return [...topics].map(([topic, found]) => offline(cluster, topic, found));
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { harmless, shell } from '../command';
 import { say, type Finding } from '../lens';
 import { counted, figure, listSome, shorten } from '../phrases';
@@ -38,7 +37,7 @@ function commonOf(cluster: Cluster, partitions: readonly Partition[], option: st
 
 export function belowMinimum(cluster: Cluster): Finding[] {
   const below = cluster.partitions.filter((one) => isUnderReplicated(one) && (spareOf(one) ?? 0) < 0);
-  return [...groupBy(below, ({ topic }) => topic)].map(([topic, own]): Finding => ({
+  return [...Map.groupBy(below, ({ topic }) => topic)].map(([topic, own]): Finding => ({
     ...commonOf(cluster, own, '--under-min-isr-partitions'),
     kind: `belowMinimum ${topic.name}`,
     subject: topicSubject(topic),
@@ -93,7 +92,7 @@ export function laggingBrokers(cluster: Cluster): Finding[] {
   const missing = cluster.partitions
     .filter(isUnderReplicated)
     .flatMap((one) => one.replicas.filter((id) => !one.inSync.includes(id)).map((id) => ({ id, one })));
-  return [...groupBy(missing, ({ id }) => id)]
+  return [...Map.groupBy(missing, ({ id }) => id)]
     .sort(([left], [right]) => left - right)
     .flatMap(([id, own]) => {
       const partitions = own.map(({ one }) => one);

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { always, destructive, harmless, namesBelow, shell, type Command } from '../command';
 import { say, type Warning } from '../lens';
@@ -20,7 +19,7 @@ function kraftWarning(root: string, kraft: number): Warning {
 
 function brokerWarnings({ brokers, partitions, isWhole }: Cluster): Warning[] {
   const running = brokers.filter(({ session }) => session !== 0n);
-  const led = groupBy(partitions, ({ leader }) => leader);
+  const led = Map.groupBy(partitions, ({ leader }) => leader);
   const least = isWhole ? say('', '') : say('at least ', '至少 ');
   return running.map(({ id, path }) => {
     const leads = led.get(id)?.length ?? 0;

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type SkippedCheck } from '../lens';
 import { readEach } from '../lists';
@@ -74,7 +73,7 @@ export class LedgerSearch {
     // A list may be incomplete, or older than the topic's value.
     const stats = await this.reader.someStats(suspects.map(({ id }) => ledgerPath(this.top, id)));
     const missing = suspects.filter((_, index) => stats[index] === null);
-    const findings = [...groupBy(missing, ({ topic }) => topic)].map(([path, own]): Finding => {
+    const findings = [...Map.groupBy(missing, ({ topic }) => topic)].map(([path, own]): Finding => {
       const name = this.nameOf(path);
       const ids = listSome(own.map(({ id }) => String(id)));
       return {

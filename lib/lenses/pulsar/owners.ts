@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { derivedFrom } from '../listing';
@@ -52,7 +51,7 @@ export async function bundleFindings(reader: LensReader, root: string, brokers: 
     persistentFindings(say('The owner of a bundle', '有 Bundle 的所有者'), persistent),
   );
   const common = { since: null, command: null, isBrief: true } as const;
-  for (const [owner, own] of groupBy(orphans, ({ fields }) => addressesIn(fields)[0]!)) {
+  for (const [owner, own] of Map.groupBy(orphans, ({ fields }) => addressesIn(fields)[0]!)) {
     const names = listSome(own.map(({ name }) => name));
     findings.push({
       ...common,
@@ -72,7 +71,7 @@ export async function bundleFindings(reader: LensReader, root: string, brokers: 
       from: [top, brokers.path],
     });
   }
-  for (const [folder, own] of groupBy(unloading, ({ path }) => parentPath(path))) {
+  for (const [folder, own] of Map.groupBy(unloading, ({ path }) => parentPath(path))) {
     const names = listSome(own.map(({ name }) => name));
     findings.push({
       ...common,

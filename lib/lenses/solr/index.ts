@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { always, destructive, harmless, shell, namesBelow, type Preconditions } from '../command';
 import {
@@ -51,7 +50,7 @@ const replicasWith = (shards: readonly Shard[], test: (replica: Replica) => bool
 
 function nodeFindings(nodes: Listing, shards: readonly Shard[]): Finding[] {
   const down = replicasWith(shards, ({ isLive, node }) => !isLive && node !== '');
-  return [...groupBy(down, ({ replica }) => replica.node)].map(([node, own]): Finding => ({
+  return [...Map.groupBy(down, ({ replica }) => replica.node)].map(([node, own]): Finding => ({
     kind: `node ${node}`,
     subject: namedSubject('node', hostOf(node), joinPath(nodes.path, node)),
     isDown: true,
@@ -125,7 +124,7 @@ function replicaFindings(root: string, shards: readonly Shard[]): Finding[] {
 function skippedReplicas(root: string, shards: readonly Shard[]): SkippedCheck[] {
   const why = say('the node of a replica is down', '副本所在的实例已离线');
   const down = replicasWith(shards, ({ isLive, state }) => !isLive && state !== 'active');
-  return [...groupBy(down, ({ shard }) => shard.collection)].map(([collection, own]) => ({
+  return [...Map.groupBy(down, ({ shard }) => shard.collection)].map(([collection, own]) => ({
     subject: collectionSubject(root, collection).name,
     kinds: own.map(({ replica }) => `replica ${collection}/${replica.name}`),
     why,
@@ -330,7 +329,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
     findings: [
       ...withSubjectLimit(reader, 'collections', [
         ...explained,
-        ...[...groupBy(withLeader, ({ collection }) => collection).values()].flatMap((own) =>
+        ...[...Map.groupBy(withLeader, ({ collection }) => collection).values()].flatMap((own) =>
           replicaFindings(root, own),
         ),
         ...(await collectionFindings(reader, root, read.collections, toChange)),

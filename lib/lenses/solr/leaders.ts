@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { joinPath } from '@/lib/protocol/path';
 import { destructive } from '../command';
 import { say, type Finding, type LensReader, type LocalizedText, type Znode } from '../lens';
@@ -223,7 +222,7 @@ export async function leaderlessFindings(
   leaderless: readonly Leadership[],
   api: string,
 ): Promise<Finding[]> {
-  const byCollection = groupBy(leaderless, ({ shard }) => shard.collection);
+  const byCollection = Map.groupBy(leaderless, ({ shard }) => shard.collection);
   const shown = [...byCollection.values()].flatMap((own) => own.slice(0, shardFindingsMax + 1));
   const explained = new Set(shown.slice(0, electionsReadMax));
   const lists = await readEach(reader, collections, async ({ name, shards }) => {

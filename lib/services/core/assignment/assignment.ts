@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
 import type { RuleScope } from '@/lib/access/roles';
-import { groupBy } from '@/lib/base/group-by';
 import { isSameSetting } from '@/lib/config/same-setting';
 import { doubtsMax, dropSettledDoubts, suspectUnreached, type Draft, type RecordPair } from './doubts';
 import { areInDoubt, freeKey, hasAddressOf, type Ensemble, type Entry } from './ensemble';
@@ -232,7 +231,7 @@ class Planner {
     if (record === undefined) return;
     const isNew = !record.isChecked;
     record.isChecked = true;
-    const verdicts = groupBy(this.records, (other) => this.compare(record, other, isNew));
+    const verdicts = Map.groupBy(this.records, (other) => this.compare(record, other, isNew));
     const same = verdicts.get('same') ?? [];
     for (const other of same) this.join(record, other);
     for (const other of verdicts.get('different') ?? []) this.distinguish(record, other);

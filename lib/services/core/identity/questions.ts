@@ -1,6 +1,5 @@
 import 'server-only';
 import type { IdentityQuestion } from '@/lib/api/managed-clusters';
-import { groupBy } from '@/lib/base/group-by';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
@@ -24,9 +23,9 @@ interface Doubt extends Pick<IdentityQuestion, 'pausesWork' | 'sharesRules'> {
 
 /** One answer settles the rules of two ensembles. Stored data returns to each cluster separately. */
 function oncePerEnsemble(doubts: readonly Doubt[]): Doubt[] {
-  const pairs = groupBy(doubts, ({ one, other }) => familiesOf(one, other));
+  const pairs = Map.groupBy(doubts, ({ one, other }) => familiesOf(one, other));
   return [...pairs.values()].flatMap((ofPair) => {
-    const pausing = groupBy(
+    const pausing = Map.groupBy(
       ofPair.filter(({ pausesWork }) => pausesWork),
       ({ one }) => one.key,
     );
@@ -42,7 +41,7 @@ function findQuestions(
   const ids = new Set(clusters.map(({ id }) => id));
   const rules = protectionsOf(access);
   const byIdentity = new Map(ensembles.map((one) => [one.identity, one]));
-  const families = groupBy(ensembles, ({ family }) => family);
+  const families = Map.groupBy(ensembles, ({ family }) => family);
   const inherits = (heir: Ensemble, { family }: Ensemble): boolean =>
     heir.family !== family && families.get(family)!.some((one) => differInRules(rules, heir, one));
   const guards = (source: Ensemble, { family }: Ensemble): boolean =>

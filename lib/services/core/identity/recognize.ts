@@ -1,6 +1,5 @@
 import 'server-only';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { listedClusters } from '@/lib/config/listed-clusters';
@@ -243,7 +242,7 @@ function comparable(): ClusterSettings[][][] {
   const questions = identityQuestions().filter(({ isInUse }) => isInUse);
   if (questions.length === 0) return [];
   const records = byKey();
-  const entries = groupBy(consoleHost().settings.clusters, ({ id }) => records.get(id)?.family);
+  const entries = Map.groupBy(consoleHost().settings.clusters, ({ id }) => records.get(id)?.family);
   return questions.map(({ cluster, id }) =>
     [cluster, id].map((key) => entries.get(records.get(key)?.family) ?? []),
   );

@@ -1,6 +1,5 @@
 import 'server-only';
 import type { FolderState } from '@/lib/api/metrics';
-import { groupBy } from '@/lib/base/group-by';
 import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -73,7 +72,7 @@ function judge(cluster: ClusterSettings, now: number): FolderGrowth[] | null {
   if (members.every(({ lastUp }) => lastUp === null)) return null;
   try {
     const rowsOf = (spanMs: number, beganFrom?: number) =>
-      groupBy(
+      Map.groupBy(
         new FolderStore(metricsDatabase()).list(cluster.id, now - spanMs, now, beganFrom),
         ({ member }) => member,
       );

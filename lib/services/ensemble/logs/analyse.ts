@@ -1,5 +1,4 @@
 import type { LogMessage, LogReport } from '@/lib/api/member-logs';
-import { groupBy } from '@/lib/base/group-by';
 import { localizeKey } from '@/lib/i18n/localize';
 import { entriesOf, type LogEntry } from './entries';
 import type { KnownMessage, LogCause } from './known-message';
@@ -130,7 +129,7 @@ function clueOf(all: readonly Found[], log: ReadLog): LogClue | null {
 
 /** Leaves out a general message if the same failure has a specific one, or an earlier one that is nearer to its cause. */
 function cluesOf(found: readonly Found[], log: ReadLog): LogClue[] {
-  const all = [...groupBy(found, ({ known }) => known).values()].flatMap((lines) => {
+  const all = [...Map.groupBy(found, ({ known }) => known).values()].flatMap((lines) => {
     const clue = clueOf(lines, log);
     return clue === null ? [] : [{ ...lines[0]!, clue }];
   });
@@ -179,7 +178,7 @@ export function analyseLog(text: string, readAt: number, hints: TimeHints = {}):
       return match === null ? [] : [{ entry, ...match }];
     })
     .sort((one, other) => (isLater(one.entry, other.entry) ? -1 : 1));
-  const messages = [...groupBy(found, ({ known }) => known.kind).values()]
+  const messages = [...Map.groupBy(found, ({ known }) => known.kind).values()]
     .map((all) => messageOf(all, log))
     .sort(
       (one, other) => Number(one.isPast) - Number(other.isPast) || severity[one.tone] - severity[other.tone],

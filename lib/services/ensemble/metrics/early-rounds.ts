@@ -1,5 +1,4 @@
 import type { Span } from '@/lib/api/availability';
-import { groupBy } from '@/lib/base/group-by';
 import type { SampleRow } from './fields';
 import type { UnevenPoints } from './series';
 
@@ -50,7 +49,7 @@ export function withEarlyRounds(
   const rounds = early.filter(({ at }) => at <= to);
   const rows = rounds.flatMap((round) => round.rows);
   const times = rounds.map(({ at }) => at);
-  for (const [at, round] of groupBy(stored, (row) => row.at)) {
+  for (const [at, round] of Map.groupBy(stored, (row) => row.at)) {
     const isOwnPoint = !isCovered(at, round, rounds);
     rows.push(...(isOwnPoint ? round : stallsOf(round)));
     if (isOwnPoint) times.push(at);

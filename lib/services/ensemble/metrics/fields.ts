@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import {
   counterNames,
   findingNames,
@@ -122,7 +121,7 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
 
 /** Merges rows, given in time order, to one per member and interval, dated at the interval's start. */
 export function mergeEvery(rows: readonly SampleRow[], everyMs: number): SampleRow[] {
-  const groups = groupBy(rows, (row) => `${Math.floor(row.at / everyMs)} ${row.member}`);
+  const groups = Map.groupBy(rows, (row) => `${Math.floor(row.at / everyMs)} ${row.member}`);
   return [...groups.values()].map((group) => {
     const { at, member } = group[0]!;
     return { at: Math.floor(at / everyMs) * everyMs, member, sample: mergeRows(group) };

@@ -1,6 +1,5 @@
 import { pointsMax } from '@/lib/api/metrics';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import { kindOfKey } from './key-kinds';
 import { isRestart } from './restarts';
 import { gridOf, timesOf } from './series';
@@ -62,7 +61,7 @@ function bucketsOf(
   const inRange = [...points.keys()].filter((index) => points[index]!.at >= from && points[index]!.at <= to);
   if (inRange.length <= pointsMax) return inRange.map((index) => [points[index]!.at, [index]]);
   const grid = gridOf(points[inRange[0]!]!.at, to, minuteMs);
-  const merged = groupBy(inRange, (index) => Math.floor((points[index]!.at - grid.first) / grid.stepMs));
+  const merged = Map.groupBy(inRange, (index) => Math.floor((points[index]!.at - grid.first) / grid.stepMs));
   return timesOf(grid).map((time, bucket) => [time, merged.get(bucket) ?? []]);
 }
 

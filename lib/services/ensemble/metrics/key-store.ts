@@ -1,6 +1,5 @@
 import 'server-only';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import type { Db } from '@/lib/store/sqlite/driver';
 import type { KeyPoint } from './key-series';
 import { deleteStep } from '@/lib/services/core/databases/steps';
@@ -52,7 +51,7 @@ export class KeyStore {
         .prepare('INSERT INTO chartedKeys (cluster, name, viewed) VALUES (?, ?, ?)')
         .run(cluster, name, now);
       const { id } = this.keys(cluster).find((key) => key.name === name)!;
-      for (const [first] of groupBy(points, ({ at }) => Math.floor(at / minuteMs)).values())
+      for (const [first] of Map.groupBy(points, ({ at }) => Math.floor(at / minuteMs)).values())
         this.add(id, first!);
       return id;
     })();

@@ -1,6 +1,5 @@
 import 'server-only';
 
-import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
 import { singleton } from '@/lib/config/singleton';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
@@ -188,7 +187,7 @@ export class SampleStore {
       periodOf(table, from),
       periodOf(table, until),
     );
-    return [...groupBy(rows, ([source]) => source)].flatMap(([source, own]) =>
+    return [...Map.groupBy(rows, ([source]) => source)].flatMap(([source, own]) =>
       mergeEvery(inOrder(own).map(rowOf), everyMs).map((row) => storedRow(source, row)),
     );
   }

@@ -1,5 +1,4 @@
 import 'server-only';
-import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import { areDisjoint, parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
@@ -34,7 +33,7 @@ export function mismatchesOf(tested: readonly Tested[]): LocalizedText[] {
       lines.servers.every((server) => Number(server.id) < 256) &&
       lines.servers.some((server) => server.id === id),
   );
-  const twins = [...groupBy(identified, ({ id }) => id)].filter(([, same]) => same.length > 1);
+  const twins = [...Map.groupBy(identified, ({ id }) => id)].filter(([, same]) => same.length > 1);
   if (twins.length > 0)
     return twins.map(([id, same]) =>
       localize('connectionTest.mismatch.sameId', { members: namesOf(same), id }),

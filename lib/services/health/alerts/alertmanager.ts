@@ -1,7 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
 import type { Secret } from '@/lib/config/secret';
-import { groupBy } from '@/lib/base/group-by';
 import { fingerprintOf, type Labels, type PostableAlert } from './alertmanager-labels';
 import { requestTarget, type TargetRequest } from './request';
 
@@ -134,7 +133,7 @@ export class Alertmanager {
     const isChanged = (key: string): boolean => wanted.get(key)?.until !== mirrored.get(key)?.until;
     let hasChanged = keys.some(isChanged);
     if (hasChanged || (checksAll && keys.length > 0)) {
-      const existing = groupBy(await this.ownSilences(), ({ key }) => key);
+      const existing = Map.groupBy(await this.ownSilences(), ({ key }) => key);
       this.checkedAt = now;
       for (const key of keys) {
         const silence = wanted.get(key);

@@ -3,7 +3,6 @@ import { setImmediate } from 'node:timers/promises';
 import type { Span } from '@/lib/api/availability';
 import { problemPage } from '@/lib/api/problem-page';
 import { silenceCovers } from '@/lib/api/silences';
-import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
@@ -127,7 +126,7 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
   const { conditions, diagnosed } = await collect(covered, isOverloaded);
   const now = clock.now();
   const silences = readSilences(now);
-  const silenced = groupBy(silences ?? [], ({ cluster }) => cluster);
+  const silenced = Map.groupBy(silences ?? [], ({ cluster }) => cluster);
   const isSilenced = (condition: Condition): boolean =>
     silenced.get(condition.cluster)?.some((one) => silenceCovers(one, condition)) === true;
   const isReplaced = isOnStandby();

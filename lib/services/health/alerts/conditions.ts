@@ -3,7 +3,6 @@ import type { Viewer } from '@/lib/access/viewer';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
-import { groupBy } from '@/lib/base/group-by';
 import { isSystem, type System } from '@/lib/base/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
@@ -123,7 +122,7 @@ export function allConditions(cluster: ClusterSettings, isOverloaded = false): C
   );
   if (problems.length === 0) return approvalConditions(cluster);
   const names = shortNamesOf(cluster);
-  const findings = groupBy(systemFindings(cluster), ({ system, target }) => `${system} ${target}`);
+  const findings = Map.groupBy(systemFindings(cluster), ({ system, target }) => `${system} ${target}`);
   return [
     ...problems.map((one) => {
       const { kind, target } = one;

@@ -1,5 +1,4 @@
 import { isOutageKind, problemKindNames, type ProblemKind } from '@/lib/api/problem-kinds';
-import { groupBy } from '@/lib/base/group-by';
 import { totalOutages } from './alert-state';
 import { keyOf, type Condition, type Lifetime, type Notice, type SentAlert } from './notices';
 
@@ -151,7 +150,7 @@ export function digestForPeople({
   const open = new Set(sent.filter(isOfMembers).map(({ cluster }) => cluster));
   const earlier = passed.filter(({ condition }) => open.has(condition.cluster));
   const ofMembers = waiting.filter(({ condition }) => isOfMembers(condition));
-  const digests = [...groupBy(ofMembers, ({ condition }) => condition.cluster)].map(([cluster, own]) => {
+  const digests = [...Map.groupBy(ofMembers, ({ condition }) => condition.cluster)].map(([cluster, own]) => {
     const isPart = (one: Condition): boolean => one.cluster === cluster && isOfMembers(one);
     return digestOf({
       waiting: own,
@@ -167,6 +166,6 @@ export function digestForPeople({
   return {
     messages: [...digests.flatMap(({ messages }) => messages), ...others],
     skipped,
-    passed: [...groupBy(ended, ({ condition }) => condition.cluster).values()].map(summaryOf),
+    passed: [...Map.groupBy(ended, ({ condition }) => condition.cluster).values()].map(summaryOf),
   };
 }

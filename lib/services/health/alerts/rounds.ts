@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { isOutageKind } from '@/lib/api/problem-kinds';
-import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { uncheckedMs } from '@/lib/base/unchecked';
 import {
@@ -185,7 +184,7 @@ export class AlertRounds {
   /** The notices of an incident must be sent in this order. */
   waiting(): Notice[] {
     const due = [...this.known.values()].filter((one): one is DueAlert => one.due !== null);
-    return [...groupBy(due, ({ condition }) => groupOf(condition)).values()].flatMap(noticesOf);
+    return [...Map.groupBy(due, ({ condition }) => groupOf(condition)).values()].flatMap(noticesOf);
   }
 
   markSent(notices: readonly Notice[]): void {

@@ -1,6 +1,5 @@
 import 'server-only';
 import { shortened } from '@/lib/api/errors';
-import { groupBy } from '@/lib/base/group-by';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { type Refused, sendMail } from './mail';
 import { requestTarget, targetTimeoutMs } from './request';
@@ -22,7 +21,7 @@ const textCharsMax = 4_000;
 const linkCharsMax = 2_000;
 
 const byCluster = <Item extends Notice>(notices: readonly Item[]): Item[][] => [
-  ...groupBy(notices, ({ condition }) => condition.cluster).values(),
+  ...Map.groupBy(notices, ({ condition }) => condition.cluster).values(),
 ];
 
 /** Selects the notices for one message. No cluster gets a second one before all have their first. */

@@ -1,7 +1,6 @@
 import 'server-only';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { shortened } from '@/lib/api/errors';
-import { groupBy } from '@/lib/base/group-by';
 import { reloader } from '@/lib/config/reloader';
 import { storedClusterState } from '@/lib/services/core/clusters/stored-cluster-state';
 import { metricsAreDurable } from '@/lib/services/core/databases/database';
@@ -97,16 +96,18 @@ export function disabledAmong<One extends Problem>(
 
 /** A lost key disables hundreds of clusters at once, so each reason is one problem. */
 export function disabledClusterProblems(): ProblemOf<'clustersDisabled'>[] {
-  return [...groupBy(storedClusterState().disabled, ({ reason }) => reason)].flatMap(([reason, disabled]) => {
-    const problem: ProblemOf<'clustersDisabled'> = {
-      ...common,
-      kind: 'clustersDisabled',
-      tone: 'danger',
-      target: reason,
-      since: Math.min(...disabled.map(({ since }) => since)),
-      words: { why: reason },
-      sources: disabled.map(({ id }) => ({ cluster: id, path: '/' })),
-    };
-    return disabledAmong(problem, () => true) ?? [];
-  });
+  return [...Map.groupBy(storedClusterState().disabled, ({ reason }) => reason)].flatMap(
+    ([reason, disabled]) => {
+      const problem: ProblemOf<'clustersDisabled'> = {
+        ...common,
+        kind: 'clustersDisabled',
+        tone: 'danger',
+        target: reason,
+        since: Math.min(...disabled.map(({ since }) => since)),
+        words: { why: reason },
+        sources: disabled.map(({ id }) => ({ cluster: id, path: '/' })),
+      };
+      return disabledAmong(problem, () => true) ?? [];
+    },
+  );
 }

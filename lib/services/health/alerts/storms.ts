@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { isSystem } from '@/lib/base/systems';
 import { endsAfterMs, firesAfterMs, isCritical } from './alert-state';
 import { keyOf, type Condition, type Notice, type SentAlert } from './notices';
@@ -38,7 +37,7 @@ function upcoming(
     const left = list.filter(
       (one) => isOfSubject(one) && one.unchecked === undefined && !keys.has(keyOf(one)),
     );
-    return groupBy(left, ({ cluster }) => cluster);
+    return Map.groupBy(left, ({ cluster }) => cluster);
   };
   return {
     firing: except(
@@ -59,7 +58,7 @@ export function gathered(waiting: readonly Notice[], round: Round): readonly Not
   const next = upcoming(ofSubjects, round);
   const ready = (status: Notice['status']): Notice[] =>
     [
-      ...groupBy(
+      ...Map.groupBy(
         ofSubjects.filter((one) => one.status === status),
         ({ condition }) => condition.cluster,
       ),
@@ -94,7 +93,7 @@ export function summarized(notices: readonly Notice[]): Notice[] {
   const ofSubjects = notices.filter(({ condition }) => isOfSubject(condition));
   return [
     ...notices.filter(({ condition }) => !isOfSubject(condition)),
-    ...[...groupBy(ofSubjects, courseOf).values()].map(summaryOf),
+    ...[...Map.groupBy(ofSubjects, courseOf).values()].map(summaryOf),
   ];
 }
 

@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import type { System } from '@/lib/base/systems';
 import { lenses } from '@/lib/lenses/all';
 import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
@@ -66,10 +65,12 @@ export class KnownRoots {
 
   private keep(roots: readonly LensRoot[]): void {
     const distinct = new Map(roots.map(({ lens, path }) => [rootKeyOf({ lens, path }), { lens, path }]));
-    this.all = [...groupBy([...distinct.values()], ({ lens }) => lens.system)].flatMap(([system, own]) => {
-      if (own.length > rootsMax) this.overLimit.set(system, own.length);
-      return own.slice(0, rootsMax);
-    });
+    this.all = [...Map.groupBy([...distinct.values()], ({ lens }) => lens.system)].flatMap(
+      ([system, own]) => {
+        if (own.length > rootsMax) this.overLimit.set(system, own.length);
+        return own.slice(0, rootsMax);
+      },
+    );
   }
 
   pathsOf(system: System): string[] {

@@ -2,7 +2,6 @@ import 'server-only';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { LensCell, LensesResponse, LensNames, LensReport, SuggestedCommand } from '@/lib/api/lenses';
-import { groupBy } from '@/lib/base/group-by';
 import { inLanguage } from '@/lib/base/localized-text';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
@@ -127,7 +126,7 @@ const factsOf = ({ report }: SeenRoot, locale: Locale): LensReport['facts'] =>
   }));
 
 const unreadView = (unread: readonly Unread[]): LensReport['unread'] =>
-  [...groupBy(unread, ({ reason }) => reason)].map(([reason, own]) => {
+  [...Map.groupBy(unread, ({ reason }) => reason)].map(([reason, own]) => {
     const paths = reason === 'role' ? [] : own.map(({ path }) => path).sort();
     return { reason, count: reason === 'role' ? null : own.length, paths: paths.slice(0, unreadPathsMax) };
   });

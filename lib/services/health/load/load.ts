@@ -2,7 +2,6 @@ import 'server-only';
 import type { z } from 'zod';
 import type { ClientLoad, LoadGap, LoadRate, LoadResponse, LoadSpan, PathLoad } from '@/lib/api/load';
 import { windowOf, type metricsQuery } from '@/lib/api/metrics';
-import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -68,7 +67,7 @@ const rateOf = (summary: LoadPeriod, count: number, total = summary.total): Load
 });
 
 function gapsOf({ gaps }: LoadPeriod): LoadGap[] {
-  return [...groupBy(gaps, ([, reason]) => reason)].map(([reason, own]) => {
+  return [...Map.groupBy(gaps, ([, reason]) => reason)].map(([reason, own]) => {
     const members = own.map(([member]) => member);
     if (reason === 'keeperRefused')
       return { reason, members, enableWith: keeperRefusal(members[0]!, ['cons']).enableWith };

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { loadGapReason } from '@/lib/api/load';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 
 /** Summaries of the load in a period, and how they add up. An entry never counts more than really happened. Pure. */
 
@@ -56,7 +55,7 @@ function busiestSessions(entries: readonly LoadEntry[]): [string, number][] {
 
 /** Adds up the entries of each name. The largest comes first. */
 export function mergeEntries(entries: readonly LoadEntry[]): LoadEntry[] {
-  const merged = [...groupBy(entries, ({ name }) => name)].map(([name, own]): LoadEntry => {
+  const merged = [...Map.groupBy(entries, ({ name }) => name)].map(([name, own]): LoadEntry => {
     const writes = sumOf(own, (one) => one.writes ?? 0);
     const sessions = busiestSessions(own);
     const count = sumOf(own, (one) => one.count);

@@ -1,7 +1,6 @@
 import { byUrgency } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 
 /** A burst is the problems of one kind that began within the same `spanMs`. It must not displace all other history. Pure. */
 export const burst = { spanMs: 5 * minuteMs, listedMax: 10 };
@@ -10,7 +9,7 @@ export const burst = { spanMs: 5 * minuteMs, listedMax: 10 };
 export function withBurstsCut<Item extends { readonly problem: Problem; readonly began: number }>(
   items: readonly Item[],
 ): (Item & { readonly more?: number })[] {
-  const bursts = groupBy(
+  const bursts = Map.groupBy(
     items,
     ({ problem, began }) => `${problem.kind} ${Math.floor(began / burst.spanMs)}`,
   );

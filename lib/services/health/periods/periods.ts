@@ -2,7 +2,6 @@ import { isOutageKind, problemKinds } from '@/lib/api/problem-kinds';
 import { problemKey } from '@/lib/api/problem-ranking';
 import type { Problem } from '@/lib/api/problems';
 import { isInFuture } from '@/lib/base/clock-history';
-import { groupBy } from '@/lib/base/group-by';
 import { hasOwnSubject, isGraver, isSamePhase, isSameTopic, worse } from './phases';
 
 /** Derives the start and end of each phase of a problem from successive diagnoses. Pure. */
@@ -54,7 +53,7 @@ function periodOf(
   now: number,
   startedAt: number,
 ): Period | undefined {
-  const index = indexes.get(tracked) ?? groupBy(tracked, (one) => problemKey(one.problem));
+  const index = indexes.get(tracked) ?? Map.groupBy(tracked, (one) => problemKey(one.problem));
   indexes.set(tracked, index);
   return index.get(problemKey(problem))?.find((one) => mayContinue(one, now, startedAt));
 }

@@ -1,6 +1,5 @@
 import type { MetricChange, MetricChangesResponse } from '@/lib/api/metric-changes';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import { median } from '@/lib/base/median';
 import type { KeyReading } from '@/lib/services/ensemble/metrics/key-history';
 import { isRestart } from '@/lib/services/ensemble/metrics/restarts';
@@ -99,7 +98,7 @@ function thinned(points: readonly Point[], usual: number): [number, number][] {
 function largest(moved: readonly Moved[]): MetricChange[] {
   const weighed = ({ score, figure }: Moved) => score * (figure.name === undefined ? unnamedWeight : 1);
   const sorted = [...moved].sort((left, right) => weighed(right) - weighed(left));
-  const groups = [...groupBy(sorted, ({ figure }) => figure.id).values()];
+  const groups = [...Map.groupBy(sorted, ({ figure }) => figure.id).values()];
   const taken = { unnamed: 0, znodes: 0 };
   const shown = groups.filter((group) => {
     const { name, znode } = group[0]!.figure;

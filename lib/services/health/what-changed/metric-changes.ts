@@ -5,7 +5,6 @@ import type { MetricChangesResponse } from '@/lib/api/metric-changes';
 import { windowOf, type metricsQuery } from '@/lib/api/metrics';
 import { memberName } from '@/lib/base/connection-string';
 import { dayMs, minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentPermissions } from '@/lib/services/core/access/decide';
@@ -49,7 +48,7 @@ export async function metricChanges(
   const start = from - Math.min(baselineMs.most, Math.max(baselineMs.least, to - from));
   const hasSamples = start >= now - samplesKeptMs && !lacksSamplesAfter(metricsDatabase(), start);
   const table = to - start <= sampledMaxMs && hasSamples ? 'samples' : 'minutes';
-  const rows = groupBy(
+  const rows = Map.groupBy(
     await new SampleStore(metricsDatabase()).read(table, cluster.id, start, to),
     ({ member }) => member,
   );

@@ -1,7 +1,6 @@
 import 'server-only';
 import type { ChangeRow } from '@/lib/api/changes';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import type { ReadChange } from '@/lib/data/history/reader';
@@ -22,8 +21,8 @@ export async function deletionsBefore(
   const creations = rows.filter(({ kind, recorded }) => kind === 'create' && recorded);
   const slice = new TimeSlice();
   // The rows of a filtered list can be days apart.
-  for (const near of groupBy(creations, ({ at }) => Math.floor(at / againMs)).values()) {
-    const byPath = groupBy(near, ({ path }) => fromChroot(cluster, path));
+  for (const near of Map.groupBy(creations, ({ at }) => Math.floor(at / againMs)).values()) {
+    const byPath = Map.groupBy(near, ({ path }) => fromChroot(cluster, path));
     const after = firstIdAt(Math.min(...near.map(({ at }) => at)) - againMs);
     const query = {
       after,

@@ -1,6 +1,5 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import { lastStallAt, type Episode } from '@/lib/services/core/probes/impact/episodes';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
@@ -62,7 +61,7 @@ function suspectOf(
   const endings = all.filter(
     (one) => one.goneAt > expiries[0]!.from && (one.goneAt <= readAt || coincides(one)),
   );
-  const hosts = [...groupBy(endings, ({ host }) => host)].map(([host, own]) => ({ host, own }));
+  const hosts = [...Map.groupBy(endings, ({ host }) => host)].map(([host, own]) => ({ host, own }));
   const [proven] = hosts
     .map(({ host, own }) => ({ host, endings: own.filter((one) => one.wasSilent && coincides(one)) }))
     .filter((one) => areSuccessive(one.endings))
@@ -79,7 +78,7 @@ function suspectOf(
 }
 
 function originOf({ host, endings, isCertain }: Suspect): Problem['origin'] {
-  const parents = groupBy(
+  const parents = Map.groupBy(
     endings.flatMap(({ parent }) => parent ?? []),
     (parent) => parent,
   );

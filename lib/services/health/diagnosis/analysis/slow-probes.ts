@@ -1,4 +1,3 @@
-import { groupBy } from '@/lib/base/group-by';
 import { median } from '@/lib/base/median';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
 
@@ -30,7 +29,7 @@ function slowSince(
   opens: (last: readonly Sample[]) => boolean,
   closes: (last: readonly Sample[]) => boolean,
 ): SlowProbes | null {
-  const samples = [...groupBy(all, ({ sample }) => sample)].sort(([left], [right]) => left - right);
+  const samples = [...Map.groupBy(all, ({ sample }) => sample)].sort(([left], [right]) => left - right);
   let found: SlowProbes | null = null;
   for (let end = 1; end <= samples.length; end += 1) {
     const last = samples.slice(Math.max(0, end - samplesCompared), end).map(([, results]) => results);

@@ -1,6 +1,5 @@
 import 'server-only';
 import { minuteMs } from '@/lib/base/duration';
-import { groupBy } from '@/lib/base/group-by';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';
 import { impactMonitor } from '@/lib/services/core/probes/impact/impact-monitor';
@@ -34,7 +33,7 @@ export function busiestHostsOf(cluster: ClusterSettings, now: number): BusiestHo
   const found =
     counted.get(reading) ??
     reading.members.flatMap(({ source: { member, truncated }, answer }) => {
-      const hosts = [...groupBy(truncated ? [] : (answer ?? []), ({ address }) => hostOf(address))];
+      const hosts = [...Map.groupBy(truncated ? [] : (answer ?? []), ({ address }) => hostOf(address))];
       const [top] = hosts.sort(([, left], [, right]) => right.length - left.length);
       return top === undefined ? [] : { member, host: top[0], count: top[1].length, at: reading.at };
     });

@@ -5,7 +5,6 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { readingEveryMs } from '@/lib/api/reading';
 import { minuteMs } from '@/lib/base/duration';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
@@ -284,7 +283,7 @@ async function growingWatchesOrigin(cluster: ClusterSettings, problem: Problem):
   await pause(readingEveryMs + 100);
   const [after, last] = await read();
   const added = before && after ? newWatches(before, after) : [];
-  const counts = new Map([...groupBy(added, ([, id]) => id)].map(([id, all]) => [id, all.length]));
+  const counts = new Map([...Map.groupBy(added, ([, id]) => id)].map(([id, all]) => [id, all.length]));
   // Members do not list watches on children.
   const isListed = after !== null && added.length >= (perSecond * readingEveryMs * watcherShare) / 1_000;
   if (isListed) {

@@ -1,5 +1,4 @@
 import { applicationOutcomes, type ApplicationDifference } from '@/lib/api/watch-differences';
-import { groupBy } from '@/lib/base/group-by';
 import type { NetZnode } from './net-changes';
 import { changedParameters, isOfRelease } from './parameters';
 import type { Registration } from './registration';
@@ -38,13 +37,13 @@ function applicationKey(one: Registered): string {
 }
 
 export const byApplication = (all: readonly Registered[]): Registered[][] => [
-  ...groupBy(all, applicationKey).values(),
+  ...Map.groupBy(all, applicationKey).values(),
 ];
 
 /** Whether each of its services has as many instances as before, whatever the unchanged ones are. */
 function isBalanced(own: readonly Registered[]): boolean {
   const countsOf = (all: readonly Registration[]): string => {
-    const services = [...groupBy(all, ({ service }) => service)];
+    const services = [...Map.groupBy(all, ({ service }) => service)];
     const counts = services.map(([service, ones]) => `${service} ${ones.length} ${addressesOf(ones).size}`);
     return [addressesOf(all).size, ...counts.sort()].join('\n');
   };
@@ -78,7 +77,10 @@ type Counts = ReadonlyMap<string, number>;
 
 const countsByService = (all: readonly Sibling[]): Counts =>
   new Map(
-    [...groupBy(all, ({ service }) => service)].map(([service, ones]) => [service, addressesOf(ones).size]),
+    [...Map.groupBy(all, ({ service }) => service)].map(([service, ones]) => [
+      service,
+      addressesOf(ones).size,
+    ]),
   );
 
 interface Context {
@@ -106,7 +108,7 @@ function applicationOf(
   const is = addressesOf([...stayed, ...after]);
   const had = countsByService([...stayed, ...before]);
   const has = countsByService([...stayed, ...after]);
-  const lostServices = [...groupBy(before, (one) => one.service)].flatMap(([name, [first]]) => {
+  const lostServices = [...Map.groupBy(before, (one) => one.service)].flatMap(([name, [first]]) => {
     const counts = { before: had.get(name)!, after: has.get(name) ?? 0 };
     const isLast = counts.after === 0 && !isProvided(first!.folder, name);
     // An instance that left reduces each of its services by one. Report only a service that lost more than that.
@@ -158,7 +160,7 @@ const isUnserved = ({ line }: Application): number =>
 function withoutTwins(sorted: readonly Application[]): Application[] {
   const keyOf = ({ line, addresses }: Application): string =>
     [line.unit === 'consumers', line.name, ...addresses].join('\0');
-  return [...groupBy(sorted, keyOf).values()].flatMap((same) => {
+  return [...Map.groupBy(sorted, keyOf).values()].flatMap((same) => {
     const isTwin = same.length === 2 && same[0]!.line.unit !== same[1]!.line.unit;
     return isTwin ? [{ ...same[0]!, znodes: same.flatMap(({ znodes }) => znodes) }] : same;
   });
@@ -170,7 +172,7 @@ export function applicationsOf(
   unchanged: Unchanged,
   gone: readonly Registered[],
 ): Application[] {
-  const departed = groupBy(gone, applicationKey);
+  const departed = Map.groupBy(gone, applicationKey);
   const provided = new Set(
     groups.flatMap((own) => sideOf(own, 'after').map(({ folder, service }) => `${folder}\0${service}`)),
   );

@@ -1,5 +1,4 @@
 import type { DifferenceGroup } from '@/lib/api/watch-differences';
-import { groupBy } from '@/lib/base/group-by';
 import { ancestorPaths, isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { lifted, type NetZnode, type Passing } from './net-changes';
 
@@ -34,7 +33,7 @@ function byPlace(znodes: readonly NetZnode[]): (readonly NetZnode[])[] {
   const paths = new Set(znodes.map(({ path }) => path));
   const placeOf = ({ path }: NetZnode): string =>
     parentPath(ancestorPaths(path).find((one) => paths.has(one)) ?? path);
-  return [...groupBy(znodes, placeOf).values()];
+  return [...Map.groupBy(znodes, placeOf).values()];
 }
 
 /** Groups short-lived znodes by parent, and merges nested groups, because a lock's own parent is often short-lived too. */
@@ -43,7 +42,7 @@ function passingGroups(root: string, passing: ReadonlyMap<string, Passing>): Gro
   const topOf = ([path]: readonly [string, Passing]): string =>
     ancestorPaths(path).find((above) => isDescendant(above, root) && few.some(([one]) => one === above)) ??
     path;
-  return [...groupBy(few, topOf)].map(([path, parts]) => ({
+  return [...Map.groupBy(few, topOf)].map(([path, parts]) => ({
     kind: 'passing' as const,
     path,
     znodes: [],
@@ -59,7 +58,7 @@ export function arrange(
   passing: ReadonlyMap<string, Passing>,
 ): Arranged {
   const sorted = different.toSorted(newestFirst);
-  const byKind = groupBy(sorted, (one) =>
+  const byKind = Map.groupBy(sorted, (one) =>
     one.existed === one.exists ? 'changed' : one.exists ? 'created' : 'deleted',
   );
   const groupOf = (kind: Group['kind'], path: string, znodes: readonly NetZnode[]): Group => ({

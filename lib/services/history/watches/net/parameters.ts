@@ -1,5 +1,4 @@
 import type { ApplicationDifference } from '@/lib/api/watch-differences';
-import { groupBy } from '@/lib/base/group-by';
 import { SecretMarks } from '@/lib/base/secrets/compare';
 import { firstChange } from '@/lib/base/text-changes';
 import { byImportance } from '@/lib/base/url-names';
@@ -76,7 +75,7 @@ export function changedParameters(
   after: readonly Registration[],
 ): Parameter[] {
   const byService = (all: readonly Registration[]) =>
-    groupBy(
+    Map.groupBy(
       all.filter(({ parameters }) => parameters !== null),
       ({ unit, address, service }) => (unit === 'brokers' ? address : service),
     );
@@ -91,7 +90,7 @@ export function changedParameters(
     });
   });
   const found = new Map<string, Parameter>();
-  for (const [id, same] of groupBy(changes, ({ change }) => JSON.stringify(change))) {
+  for (const [id, same] of Map.groupBy(changes, ({ change }) => JSON.stringify(change))) {
     const { change, service } = same[0]!;
     const isOfOne = same.length === 1 && (compared.length > 1 || after[0]!.unit === 'brokers');
     const instances = new Set(same.flatMap(({ addresses }) => addresses)).size;

@@ -1,6 +1,5 @@
 import type { System } from '@/lib/base/systems';
 import type { ProblemOf } from '@/lib/api/problems';
-import { groupBy } from '@/lib/base/group-by';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import { problemKeyOf, type SystemFinding } from '../../../lenses/system-findings';
@@ -104,4 +103,6 @@ export function systemProblemOf(system: System, found: readonly SystemFinding[])
 }
 
 export const systemProblems: ProblemDetector<System> = ({ systems: findings }) =>
-  [...groupBy(findings, problemKeyOf).values()].flatMap((own) => systemProblemOf(own[0]!.system, own) ?? []);
+  [...Map.groupBy(findings, problemKeyOf).values()].flatMap(
+    (own) => systemProblemOf(own[0]!.system, own) ?? [],
+  );
