@@ -5,9 +5,7 @@ export class KeyedQueues<Key, Item> {
   private readonly queues = new Map<Key, Fifo<Item>>();
 
   push(key: Key, item: Item): void {
-    let queue = this.queues.get(key);
-    if (queue === undefined) this.queues.set(key, (queue = new Fifo()));
-    queue.push(item);
+    this.queues.getOrInsertComputed(key, () => new Fifo()).push(item);
   }
 
   first(key: Key): Item | undefined {

@@ -31,8 +31,7 @@ const formatters = {
 const compiled = new Map<string, CompiledMessage>();
 
 export function formatMessage(message: string, locale: Locale, values: FormatValues<string>): string {
-  const ready = compiled.get(message) ?? compile(message);
-  compiled.set(message, ready);
+  const ready = compiled.getOrInsertComputed(message, compile);
   return [format<string>(ready, locale, values, { formatters })].flat().join('');
 }
 

@@ -20,8 +20,7 @@ export class SecretMarks {
   mark(text: string): string {
     return replaceSpans(text, findSecrets(text, this.path), (span) => {
       const secret = text.slice(span.from, span.to);
-      const number = this.numbers.get(secret) ?? this.numbers.size;
-      this.numbers.set(secret, number);
+      const number = this.numbers.getOrInsert(secret, this.numbers.size);
       return standInFor(span, String.fromCharCode(firstMark + (number % markCount)));
     });
   }

@@ -124,8 +124,7 @@ export async function keysOf(destination: BackupDestination, signal?: AbortSigna
   const session = sessions.get(destination);
   if (session !== undefined && clock.now() < session.refreshAt && !isInFuture(session.issuedAt, clock.now()))
     return session.keys;
-  const pending = refreshes.get(destination) ?? refresh(destination, credentials);
-  refreshes.set(destination, pending);
+  const pending = refreshes.getOrInsertComputed(destination, () => refresh(destination, credentials));
   return new Promise((resolve, reject) => {
     const stop = (): void => reject(signal!.reason as Error);
     signal?.addEventListener('abort', stop);

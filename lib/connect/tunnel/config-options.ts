@@ -29,8 +29,7 @@ export class SshOptions {
   add(directive: Directive, undecided: Undecided | null = null): void {
     // These two compete, so `proxyjump` lists both.
     const keys = directive.keyword === 'proxycommand' ? ['proxyjump', 'proxycommand'] : [directive.keyword];
-    for (const key of keys)
-      this.entries.set(key, [...(this.entries.get(key) ?? []), { directive, undecided }]);
+    for (const key of keys) this.entries.getOrInsert(key, []).push({ directive, undecided });
   }
 
   /** An undecided section is an error only if one of its values is needed. */

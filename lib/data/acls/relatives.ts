@@ -79,9 +79,7 @@ export class Relatives {
   }
 
   private familyAt(path: string): Family {
-    const family = this.families.get(path) ?? { siblings: new Map() };
-    this.families.set(path, family);
-    return family;
+    return this.families.getOrInsert(path, { siblings: new Map() });
   }
 
   private enter(path: string): void {

@@ -68,8 +68,7 @@ function prefixTree<Pattern extends FieldPattern>(patterns: readonly Pattern[]):
     let state = root;
     for (const name of pattern.names) {
       state.continuing.push(pattern);
-      if (!state.next.has(name)) state.next.set(name, empty());
-      state = state.next.get(name)!;
+      state = state.next.getOrInsertComputed(name, empty);
     }
     state.ending.push(pattern);
   }

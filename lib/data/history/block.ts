@@ -68,10 +68,7 @@ class Contents {
   }
 
   aclOf(acl: readonly Acl[]): number {
-    const known = this.acls.get(acl);
-    if (known !== undefined) return known;
-    this.acls.set(acl, this.acls.size);
-    return this.acls.size - 1;
+    return this.acls.getOrInsert(acl, this.acls.size);
   }
 
   write(writer: JuteWriter): void {

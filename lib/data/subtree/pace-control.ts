@@ -197,13 +197,12 @@ class Stretch {
   }
 
   noteReport(member: string, report: LoadReport): void {
-    const load = this.members.get(member) ?? new MemberLoad();
+    const load = this.members.getOrInsertComputed(member, () => new MemberLoad());
     load.note(report, {
       transactions: this.transactions,
       isResting: this.isResting,
       diskWaitMs: this.diskWaitMs,
     });
-    this.members.set(member, load);
   }
 
   decide(nowMs: number): void {

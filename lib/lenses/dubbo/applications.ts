@@ -73,8 +73,7 @@ export class Applications {
   }
 
   instancesOf(application: string): Promise<Instances> {
-    if (!this.read.has(application)) this.read.set(application, this.find(application));
-    return this.read.get(application)!;
+    return this.read.getOrInsertComputed(application, () => this.find(application));
   }
 
   private async find(application: string): Promise<Instances> {

@@ -96,13 +96,12 @@ function parseServices(znode: Znode): Services | null {
       protocols: [own('protocol')],
       isEnabled: parameter('enabled') !== 'false' && parameter('disabled') !== 'true',
     };
-    offers.set(own('name'), [...(offers.get(own('name')) ?? []), offer]);
+    offers.getOrInsert(own('name'), []).push(offer);
   }
   return offers;
 }
 
 /** Reads `metadata/<application>/<revision>`. Returns null if the value has another format. */
 export function servicesIn(znode: Znode): Services | null {
-  if (!services.has(znode)) services.set(znode, parseServices(znode));
-  return services.get(znode)!;
+  return services.getOrInsertComputed(znode, parseServices);
 }

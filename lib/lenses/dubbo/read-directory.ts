@@ -25,9 +25,7 @@ function hostOf(address: string, hasPort: boolean): string {
 const rows = new WeakMap<Entry, Registered>();
 
 function fromUrl(name: string, entry: Entry, isProvider: boolean): Registered {
-  const row = rows.get(entry) ?? rowOf(name, entry, isProvider);
-  rows.set(entry, row);
-  return row;
+  return rows.getOrInsertComputed(entry, () => rowOf(name, entry, isProvider));
 }
 
 function rowOf(name: string, entry: Entry, isProvider: boolean): Registered {

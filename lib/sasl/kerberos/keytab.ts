@@ -96,8 +96,7 @@ export function principalsOf(entries: readonly KeytabEntry[]): string[] {
 /** `version 3 (aes256-cts-hmac-sha1-96, aes128-cts-hmac-sha1-96)`. */
 export function describeKeys(entries: readonly KeytabEntry[]): string {
   const byVersion = new Map<number, string[]>();
-  for (const { keyVersion, key } of entries)
-    byVersion.set(keyVersion, [...(byVersion.get(keyVersion) ?? []), typeName(key.type)]);
+  for (const { keyVersion, key } of entries) byVersion.getOrInsert(keyVersion, []).push(typeName(key.type));
   return [...byVersion]
     .sort(([one], [other]) => one - other)
     .map(([version, types]) => `version ${version} (${types.join(', ')})`)

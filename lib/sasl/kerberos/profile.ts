@@ -17,8 +17,7 @@ class Section {
   isFinal = false;
 
   section(name: string): Section {
-    if (!this.sections.has(name)) this.sections.set(name, new Section());
-    return this.sections.get(name)!;
+    return this.sections.getOrInsertComputed(name, () => new Section());
   }
 
   add(name: string, ...values: string[]): void {

@@ -55,8 +55,7 @@ const readTimes = singleton('backupSettingsRead', () => new WeakMap<object, numb
 /** A reload replaces the list only if it has changed. */
 function readAt(configured: readonly BackupSettings[]): number {
   const times = readTimes();
-  if (!times.has(configured)) times.set(configured, clock.now());
-  return times.get(configured)!;
+  return times.getOrInsertComputed(configured, () => clock.now());
 }
 
 export const backupStore = (): BackupStore => new BackupStore(journalDatabase());

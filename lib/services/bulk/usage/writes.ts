@@ -82,8 +82,7 @@ export async function mostWritten(
       const isOwn = change.kind === 'set' || change.kind === 'acl';
       if (!isOwn && changed === path) continue;
       const at = isOwn ? changed : parentPath(changed);
-      const tally = tallies.get(at) ?? { writes: 0, creates: 0, deletes: 0, sessions: new Map() };
-      tallies.set(at, tally);
+      const tally = tallies.getOrInsert(at, { writes: 0, creates: 0, deletes: 0, sessions: new Map() });
       count(tally, change, permissions.at('clients', changed));
     }
     if (batch.length > 0 && (tallies.size > pathsMax || performance.now() - began > workMs)) {

@@ -16,9 +16,8 @@ const digests = new WeakMap<AccessSettings, WeakMap<Person, Map<string | null, s
 /** Changes when a reload changes what the person may do, or with `cluster` only what they may read there. */
 function rulesDigest(person: Person, cluster: string | null): string {
   const { access } = consoleHost().settings;
-  const byPerson = digests.get(access) ?? new WeakMap<Person, Map<string | null, string>>();
-  const known = byPerson.get(person) ?? new Map<string | null, string>();
-  digests.set(access, byPerson.set(person, known));
+  const byPerson = digests.getOrInsert(access, new WeakMap());
+  const known = byPerson.getOrInsert(person, new Map());
   if (!known.has(cluster)) {
     const names = roleSubjectsOf(person.claims);
     const roles = access.roles.filter((role) => isAssignedTo(role, names));

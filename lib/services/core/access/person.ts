@@ -80,9 +80,10 @@ const personCache = new WeakMap<
 
 function findPermissions({ claims, limits }: Person, cluster: string): ClusterPermissions {
   const { roles } = consoleHost().settings.access;
-  const known =
-    permissionsCache.get(roles) ?? new LRUCache<string, ClusterPermissions>({ max: cacheEntriesMax });
-  permissionsCache.set(roles, known);
+  const known = permissionsCache.getOrInsertComputed(
+    roles,
+    () => new LRUCache<string, ClusterPermissions>({ max: cacheEntriesMax }),
+  );
   const names = roleSubjectsOf(claims);
   const assigned = roles.filter((role) => appliesToCluster(role, cluster) && isAssignedTo(role, names));
   const key = JSON.stringify([cluster, assigned.map((role) => roles.indexOf(role)), limits]);
@@ -103,7 +104,6 @@ export function permissionsFor(person: Person | 'console' | null, cluster: strin
   const known = personCache.get(person);
   const { of } = known?.roles === roles ? known : { of: new Map<string, ClusterPermissions>() };
   if (known?.of !== of) personCache.set(person, { roles, of });
-  const permissions = of.get(cluster) ?? findPermissions(person, cluster);
-  of.set(cluster, permissions);
+  const permissions = of.getOrInsertComputed(cluster, () => findPermissions(person, cluster));
   return person.isScraping === true ? readingThroughMetrics(permissions) : permissions;
 }

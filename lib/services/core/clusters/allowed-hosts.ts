@@ -62,8 +62,7 @@ const rulesCache = new WeakMap<readonly string[], HostRules>();
 export function hostRules(): HostRules | null {
   const patterns = manageHosts(consoleHost().settings);
   if (patterns === null) return null;
-  if (!rulesCache.has(patterns)) rulesCache.set(patterns, new HostRules(patterns));
-  return rulesCache.get(patterns)!;
+  return rulesCache.getOrInsertComputed(patterns, () => new HostRules(patterns));
 }
 
 /** It is read for each connection, because the file can take over a cluster from the form. */

@@ -30,14 +30,12 @@ export function noteCertificate(member: Member, stream: Duplex): void {
 const own = new WeakMap<ClusterTls, Validity | null>();
 
 function ownCertificate(tls: ClusterTls): Validity | null {
-  if (tls.cert === null) return null;
-  let validity = own.get(tls);
-  if (validity === undefined) {
-    const { validFrom, validTo } = new X509Certificate(tls.cert);
-    validity = validityOf(validFrom, validTo);
-    own.set(tls, validity);
-  }
-  return validity;
+  const { cert } = tls;
+  if (cert === null) return null;
+  return own.getOrInsertComputed(tls, () => {
+    const { validFrom, validTo } = new X509Certificate(cert);
+    return validityOf(validFrom, validTo);
+  });
 }
 
 /** Lists the console's certificate (`member` is null) and that of each member reached over TLS so far. */

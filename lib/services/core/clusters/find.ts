@@ -13,8 +13,8 @@ const indexes = new WeakMap<readonly ClusterSettings[], ReadonlyMap<string, Clus
 /** A hidden cluster is treated like a missing one, so that cluster names do not leak. */
 export function knownCluster(id: string): ClusterSettings | undefined {
   const { clusters } = consoleHost().settings;
-  if (!indexes.has(clusters)) indexes.set(clusters, new Map(clusters.map((one) => [one.id, one])));
-  const cluster = indexes.get(clusters)!.get(id);
+  const index = indexes.getOrInsertComputed(clusters, () => new Map(clusters.map((one) => [one.id, one])));
+  const cluster = index.get(id);
   return cluster !== undefined && knowsCluster(id) ? cluster : undefined;
 }
 

@@ -76,8 +76,7 @@ export const ownTraffic = perCluster('ownTraffic', ({ members, ssh, socks5 }: Cl
   const entries = members.map(memberName).map((name) => {
     // The same address is another member behind another jump host or proxy.
     const route = JSON.stringify([name, ssh?.jump, socks5?.proxy]);
-    if (!byRoute().has(route)) byRoute().set(route, new OwnTraffic());
-    return [name, byRoute().get(route)!] as const;
+    return [name, byRoute().getOrInsertComputed(route, () => new OwnTraffic())] as const;
   });
   return new Map(entries) as ReadonlyMap<string, OwnTraffic>;
 });

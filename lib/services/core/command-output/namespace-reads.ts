@@ -25,9 +25,8 @@ function collect(figures: Iterable<readonly [string, string]>): NamespaceReads {
     const [, field, name] = mntrKey.exec(key) ?? prometheusKey.exec(key) ?? [];
     const number = numberOf(value);
     if (field === undefined || name === undefined || number === null) continue;
-    const sum = found.get(name) ?? { count: 0, bytes: 0, most: 0 };
+    const sum = found.getOrInsert(name, { count: 0, bytes: 0, most: 0 });
     sum[fields[field as keyof typeof fields]] = number;
-    found.set(name, sum);
   }
   return found;
 }

@@ -44,8 +44,8 @@ const batches = singleton('writeBatches', () => new WeakMap<Db, WriteBatch>());
 
 /** Runs `write` within ten seconds. It replaces a waiting write with the same key, and must not begin a transaction. */
 export function writeLater(db: Db, key: string, write: () => void): void {
-  if (!batches().has(db)) batches().set(db, new WriteBatch(db));
-  batches().get(db)!.add(key, write);
+  const batch = batches().getOrInsertComputed(db, () => new WriteBatch(db));
+  batch.add(key, write);
 }
 
 /** Runs the waiting writes before a database closes or a cluster ends. */

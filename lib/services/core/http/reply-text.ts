@@ -22,7 +22,5 @@ function seesZxids(): boolean {
 export function replyText(schema: z.ZodType, reply: unknown, isShared: boolean): string {
   if (!isShared || typeof reply !== 'object' || reply === null)
     return JSON.stringify(schema.parse(reply), seesZxids() ? undefined : withoutZxid);
-  const text = jsonCache.get(reply) ?? JSON.stringify(schema.parse(reply));
-  jsonCache.set(reply, text);
-  return text;
+  return jsonCache.getOrInsertComputed(reply, () => JSON.stringify(schema.parse(reply)));
 }

@@ -13,8 +13,7 @@ const probes = singleton('probesByTraffic', () => new WeakMap<OwnTraffic, Member
 /** By `host:port`. Clusters that list the same member share its probe. */
 export const memberProbes = perCluster('memberProbes', (cluster: ClusterSettings) => {
   const entries = [...ownTraffic(cluster)].map(([name, traffic]) => {
-    if (!probes().has(traffic)) probes().set(traffic, new MemberProbe());
-    return [name, probes().get(traffic)!] as const;
+    return [name, probes().getOrInsertComputed(traffic, () => new MemberProbe())] as const;
   });
   return new Map(entries) as ReadonlyMap<string, MemberProbe>;
 });

@@ -70,23 +70,19 @@ export class Meter {
   }
 
   private ratesOf(cluster: string): Map<Purpose, Rate> {
-    let rates = this.requests.get(cluster);
-    if (rates === undefined) {
-      rates = new Map(purposes.map((purpose) => [purpose, new Rate()]));
-      this.requests.set(cluster, rates);
-    }
-    return rates;
+    return this.requests.getOrInsertComputed(
+      cluster,
+      () => new Map(purposes.map((purpose) => [purpose, new Rate()])),
+    );
   }
 
   probe(cluster: string, member: string, seconds: number): void {
-    const members = this.probed.get(cluster) ?? new Map<string, Durations>();
-    this.probed.set(cluster, members);
-    const durations = members.get(member) ?? {
+    const members = this.probed.getOrInsert(cluster, new Map());
+    const durations = members.getOrInsertComputed(member, () => ({
       counts: probeBuckets.map(() => 0),
       count: 0,
       sumSeconds: 0,
-    };
-    members.set(member, durations);
+    }));
     probeBuckets.forEach((bound, index) => {
       if (seconds <= bound) durations.counts[index]! += 1;
     });

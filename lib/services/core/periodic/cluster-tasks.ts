@@ -12,8 +12,7 @@ export class ClusterTasks {
   ) {}
 
   of({ id }: ClusterSettings): Task {
-    if (!this.tasks.has(id)) this.tasks.set(id, new Task(this.name, { ...this.options, cluster: id }));
-    return this.tasks.get(id)!;
+    return this.tasks.getOrInsertComputed(id, () => new Task(this.name, { ...this.options, cluster: id }));
   }
 
   /** Stops the tasks of all other clusters. */

@@ -53,9 +53,7 @@ const entries = singleton('backgroundTasks', () => new Map<string, Entry>());
 const troubled = singleton('troubledTasks', () => new Set<Task>());
 
 function entryOf(name: string): Entry {
-  const entry = entries().get(name) ?? { tasks: new Set(), lastSuccessAt: null, failures: 0, logged: null };
-  entries().set(name, entry);
-  return entry;
+  return entries().getOrInsert(name, { tasks: new Set(), lastSuccessAt: null, failures: 0, logged: null });
 }
 
 const logAgainMs = 60 * minuteMs;

@@ -119,12 +119,7 @@ export class EnsembleHistory {
   }
 
   trailOf(member: string): Trail {
-    let trail = this.trails.get(member);
-    if (trail === undefined) {
-      trail = new Trail();
-      this.trails.set(member, trail);
-    }
-    return trail;
+    return this.trails.getOrInsertComputed(member, () => new Trail());
   }
 
   /** Returns the length of the member's one new leaderless period, or null if there were none or several. */

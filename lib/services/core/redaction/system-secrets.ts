@@ -127,8 +127,7 @@ export class SystemSecrets {
     if (isKnownSecret(this.cluster, path)) return true;
     for (const root of possibleRoots(fromChroot(this.cluster, path))) {
       const key = keyOf(this.cluster, root);
-      const check = this.checked.get(key) ?? this.check(root);
-      this.checked.set(key, check);
+      const check = this.checked.getOrInsertComputed(key, () => this.check(root));
       check.catch(() => this.checked.delete(key));
       if (await check) return true;
     }

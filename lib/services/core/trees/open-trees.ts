@@ -13,9 +13,9 @@ export class OpenTrees {
   ) {}
 
   of(cluster: ClusterSettings): Promise<TreeSource> {
-    const tree = this.trees.get(cluster.id) ?? this.open(cluster, () => this.cancelled(cluster));
-    this.trees.set(cluster.id, tree);
-    return tree;
+    return this.trees.getOrInsertComputed(cluster.id, () =>
+      this.open(cluster, () => this.cancelled(cluster)),
+    );
   }
 
   /** The next call of `of` opens a newer tree. */

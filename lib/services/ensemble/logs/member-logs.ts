@@ -47,8 +47,7 @@ const logsOf = perCluster('memberLogs', (_: ClusterSettings) => new Map<string, 
 
 function logOf(cluster: ClusterSettings, member: Member): MemberLog {
   const logs = logsOf(cluster);
-  const log = logs.get(memberName(member)) ?? {};
-  logs.set(memberName(member), log);
+  const log = logs.getOrInsert(memberName(member), {});
   if (log.pasted !== undefined && clock.now() - log.pasted.at > pastedKeptMs) log.pasted = undefined;
   return log;
 }

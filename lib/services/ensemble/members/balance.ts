@@ -21,9 +21,8 @@ function hostRows(clients: readonly ClientAt[], limits: ReadonlyMap<string, numb
   const counts = new Map<string, { host: string; member: string; connections: number; max: number | null }>();
   for (const { host, member } of clients) {
     const key = `${host} ${member}`;
-    const row = counts.get(key) ?? { host, member, connections: 0, max: limits.get(member) ?? null };
+    const row = counts.getOrInsert(key, { host, member, connections: 0, max: limits.get(member) ?? null });
     row.connections += 1;
-    counts.set(key, row);
   }
   const share = ({ connections, max }: { connections: number; max: number | null }) =>
     max === null || max === 0 ? 0 : connections / max;

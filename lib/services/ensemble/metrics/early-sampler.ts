@@ -127,8 +127,8 @@ class EarlySampler {
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
       const timed = mode === 'off' ? {} : this.cursorOf(member).next(at - earlyEveryMs, mode === 'writes');
-      if (!this.writeRates.has(member)) this.writeRates.set(member, new WriteRate());
-      const writes = this.writeRates.get(member)!.next(reading, earlyEveryMs);
+      const rate = this.writeRates.getOrInsertComputed(member, () => new WriteRate());
+      const writes = rate.next(reading, earlyEveryMs);
       const sample = sampleOf(reading, [reading], 0, { ...timed, ...writes });
       if (sample === null) return [];
       return {
@@ -142,15 +142,14 @@ class EarlySampler {
 
   private cursorOf(member: string): ProbeCursor {
     const probe = memberProbes(this.cluster).get(member)!;
-    if (!this.cursors.has(member))
-      this.cursors.set(
-        member,
+    return this.cursors.getOrInsertComputed(
+      member,
+      () =>
         new ProbeCursor({
           roundTrip: probe.roundTrip,
           measurements: (kind) => probe.extraMeasurements(kind),
         }),
-      );
-    return this.cursors.get(member)!;
+    );
   }
 }
 

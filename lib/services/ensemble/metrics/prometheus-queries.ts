@@ -56,15 +56,15 @@ export function valuesOf(reply: unknown, grid: Grid): Map<string, (number | null
     const { metric, values } = recordOf(item);
     const instance = recordOf(metric)['instance'];
     if (typeof instance !== 'string') continue;
-    const points =
-      byInstance.get(instance) ?? Array.from({ length: grid.count }, () => null as number | null);
+    const points = byInstance.getOrInsertComputed(instance, () =>
+      Array.from({ length: grid.count }, () => null as number | null),
+    );
     for (const pair of listOf(values)) {
       const [at, text] = listOf(pair);
       const index = Math.round((Number(at) * 1000 - grid.first) / grid.stepMs);
       const value = Number(text);
       if (index >= 0 && index < grid.count && Number.isFinite(value)) points[index] = value;
     }
-    byInstance.set(instance, points);
   }
   return byInstance;
 }

@@ -162,8 +162,8 @@ export class Sampler {
       if (reading.inconclusive !== undefined) return [];
       const trail = trailOf(member);
       const since = sampledTo.get(member) ?? 0;
-      if (!writeRates.has(member)) writeRates.set(member, new WriteRate());
-      const writes = writeRates.get(member)!.next(reading, this.everyMs);
+      const rate = writeRates.getOrInsertComputed(member, () => new WriteRate());
+      const writes = rate.next(reading, this.everyMs);
       const sample = sampleOf(reading, trail, since, { ...(!isSilent && timed?.get(member)), ...writes });
       // The trail may have dropped the last sample's reading, so that an interval starts before it.
       const start = trail.findLast((one) => one.at <= since)?.at ?? trail[0]?.at ?? since;

@@ -19,8 +19,7 @@ const limiters = singleton('loginLimiters', () => new Map<string, ConcurrencyLim
 
 /** Each method has its own limit, so local users can still log in while a directory is slow. */
 function limiterOf({ way, atOnceMax }: PasswordCheck): ConcurrencyLimiter {
-  if (!limiters().has(way)) limiters().set(way, new ConcurrencyLimiter(atOnceMax, waitingMax));
-  return limiters().get(way)!;
+  return limiters().getOrInsertComputed(way, () => new ConcurrencyLimiter(atOnceMax, waitingMax));
 }
 
 function loginSourceOf(request: Request, name: string): LoginSource {

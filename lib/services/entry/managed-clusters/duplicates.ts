@@ -53,7 +53,7 @@ export function configuredMembers(): ReadonlyMap<string, readonly ClusterSetting
   for (const cluster of listedClusters(consoleHost().settings)) {
     if (cluster.source === 'form') continue;
     for (const key of cluster.members.map((member) => keyOf(cluster, member)))
-      clusters.set(key, [...(clusters.get(key) ?? []), cluster]);
+      clusters.getOrInsert(key, []).push(cluster);
   }
   return clusters;
 }

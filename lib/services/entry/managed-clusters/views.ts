@@ -38,7 +38,6 @@ const yamlCache = new WeakMap<StoredCluster, string>();
 
 export function formView({ stored, settings, inactive }: FormClusterState): ManagedCluster {
   const { entry, secretNames } = stored;
-  if (!yamlCache.has(stored)) yamlCache.set(stored, yamlOf(stored));
   return {
     ...entry,
     label: settings.label,
@@ -47,7 +46,7 @@ export function formView({ stored, settings, inactive }: FormClusterState): Mana
     source: 'form',
     storedSecrets: secretNames,
     inactive,
-    yaml: yamlCache.get(stored)!,
+    yaml: yamlCache.getOrInsertComputed(stored, yamlOf),
   };
 }
 

@@ -301,9 +301,7 @@ export class Delivery {
       const notices = firstOfEachCluster(waitingAt(channel));
       if (notices.length === 0 || !channel.attempts.isDue(notices, now)) continue;
       const text = JSON.stringify(notices);
-      const message = messages.get(text) ?? { notices, channels: [] };
-      message.channels.push(channel);
-      messages.set(text, message);
+      messages.getOrInsert(text, { notices, channels: [] }).channels.push(channel);
     }
     return [...messages.values()];
   }

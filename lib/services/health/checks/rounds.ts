@@ -168,8 +168,7 @@ class ClusterChecks {
 
   /** Never rejects. */
   async run(known: KnownCheck, trees?: OpenTrees, failures: Error[] = []): Promise<void> {
-    const keptAcls = this.keptAcls.get(known.check) ?? new KeptResult();
-    this.keptAcls.set(known.check, keptAcls);
+    const keptAcls = this.keptAcls.getOrInsertComputed(known.check, () => new KeptResult());
     try {
       const ran = await runCheck(this.cluster, known.check, trees, keptAcls);
       known.last = verdictWithinMasks(this.cluster.id, ran);

@@ -107,9 +107,7 @@ export class ClientDirectory {
   /** `isOfSession`: the address belongs to a session that the caller may see. */
   private namesAt(host: string, isOfSession: boolean): readonly KnownName[] {
     const key = `${isOfSession} ${host}`;
-    const names = this.byHost.get(key) ?? this.findNamesAt(host, isOfSession);
-    this.byHost.set(key, names);
-    return names;
+    return this.byHost.getOrInsertComputed(key, () => this.findNamesAt(host, isOfSession));
   }
 
   private findNamesAt(host: string, isOfSession: boolean): KnownName[] {

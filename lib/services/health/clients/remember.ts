@@ -26,7 +26,7 @@ const rescannedMax = 2_000;
 
 function rootsOf(seen: readonly SeenRoot[]): Roots {
   const roots = new Map<string, System[]>();
-  for (const { path, lens } of seen) roots.set(path, [...(roots.get(path) ?? []), lens.system]);
+  for (const { path, lens } of seen) roots.getOrInsert(path, []).push(lens.system);
   return roots;
 }
 

@@ -59,7 +59,6 @@ export class DiagnosisCache<Derived extends Partial<Facts>> {
 
   /** The findings of systems can fill megabytes, and stay the same objects until the next round. */
   private idOf(finding: object): number {
-    if (!this.findingIds.has(finding)) this.findingIds.set(finding, (this.lastId += 1));
-    return this.findingIds.get(finding)!;
+    return this.findingIds.getOrInsertComputed(finding, () => (this.lastId += 1));
   }
 }

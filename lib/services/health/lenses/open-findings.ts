@@ -115,7 +115,7 @@ export class OpenFindings {
   }
 
   private confirm(finding: Finding, now: number, isNew: boolean): SeenFinding | null {
-    const open = this.open.get(finding.kind) ?? {
+    const open = this.open.getOrInsert(finding.kind, {
       finding,
       seen: now,
       isNew,
@@ -123,8 +123,7 @@ export class OpenFindings {
       isConfirmed: false,
       doubt: null,
       uncheckedSince: null,
-    };
-    this.open.set(finding.kind, open);
+    });
     open.finding = finding;
     open.isConfirmed ||= finding.isBrief !== true || now < open.seen || now - open.seen >= briefMs;
     return open.isConfirmed ? this.seenOf(open, finding) : null;

@@ -125,8 +125,6 @@ export class RootReader {
   }
 
   private findingsOf(root: LensRoot): OpenFindings {
-    const findings = this.findings.get(rootKeyOf(root)) ?? new OpenFindings(root.path);
-    this.findings.set(rootKeyOf(root), findings);
-    return findings;
+    return this.findings.getOrInsertComputed(rootKeyOf(root), () => new OpenFindings(root.path));
   }
 }

@@ -21,11 +21,9 @@ import type { SeenRoot } from './seen-root';
 function perReader<Result>(compute: (root: SeenRoot, access: ClusterPermissions) => Result) {
   const results = new WeakMap<SeenRoot, Map<string, Result>>();
   return ({ id }: ClusterSettings, root: SeenRoot): Result => {
-    const own = results.get(root) ?? new Map<string, Result>();
-    results.set(root, own);
+    const own = results.getOrInsert(root, new Map());
     const key = readerKey(id);
-    if (!own.has(key)) own.set(key, compute(root, currentPermissions(id)));
-    return own.get(key)!;
+    return own.getOrInsertComputed(key, () => compute(root, currentPermissions(id)));
   };
 }
 

@@ -28,8 +28,7 @@ const warningsMax = 5;
 
 const patterns = new WeakMap<Warning, ReturnType<typeof pathPattern>>();
 function appliesTo(warning: Warning, path: string): boolean {
-  const pattern = patterns.get(warning) ?? pathPattern(warning.at);
-  patterns.set(warning, pattern);
+  const pattern = patterns.getOrInsertComputed(warning, () => pathPattern(warning.at));
   return patternMatchesPath(pattern, path);
 }
 

@@ -110,9 +110,7 @@ export class ChangeSearch {
     if (!recorded || recorded.own === true)
       return name === null && this.isIn([english.author.console, chinese.author.console]);
     if (typeof session !== 'string') return false;
-    const isNamed = this.sessions.get(session) ?? this.isIn([this.namesOf(session)]);
-    this.sessions.set(session, isNamed);
-    return isNamed;
+    return this.sessions.getOrInsertComputed(session, () => this.isIn([this.namesOf(session)]));
   }
 
   async findsRecorded(row: ChangeRow, change: ReadChange): Promise<boolean> {

@@ -50,9 +50,8 @@ export class WatchNotices {
     const matches = await this.matches(watches, after, upTo);
     const woken = watches.filter((watch) => matches?.has(filterKey(watch)) ?? true);
     for (const watch of woken) {
-      const pending = this.pending.get(watch.owner) ?? { lists: [], timer: null };
+      const pending = this.pending.getOrInsert(watch.owner, { lists: [], timer: null });
       pending.lists.push(matches?.get(filterKey(watch)) ?? null);
-      this.pending.set(watch.owner, pending);
     }
     for (const [owner, { timer }] of this.pending) if (timer === null) this.announce(owner);
     this.wakeScripts(woken);
@@ -67,7 +66,7 @@ export class WatchNotices {
   private async matches(watches: readonly StoredWatch[], after: number, upTo: number) {
     const filters = [...new Map(watches.map((watch) => [filterKey(watch), watch])).values()];
     const byPath = new Map<string, StoredWatch[]>();
-    for (const watch of filters) byPath.set(watch.path, [...(byPath.get(watch.path) ?? []), watch]);
+    for (const watch of filters) byPath.getOrInsert(watch.path, []).push(watch);
     const found = new Map<string, Match[]>();
     const slice = new TimeSlice();
     let count = 0;
@@ -81,9 +80,7 @@ export class WatchNotices {
             ? filters
             : [...ancestorPaths(path), path].flatMap((one) => byPath.get(one) ?? []);
         for (const watch of near.filter((one) => reports(one, change, path))) {
-          const list = found.get(filterKey(watch)) ?? [];
-          list.push({ change, path });
-          found.set(filterKey(watch), list);
+          found.getOrInsert(filterKey(watch), []).push({ change, path });
         }
       }
       await slice.yieldIfDue();

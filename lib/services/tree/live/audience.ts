@@ -66,12 +66,9 @@ export class Audience {
   join(listener: Listener, targets: readonly WatchTarget[]): void {
     for (const { mode, path } of targets) {
       if (mode === 'node') {
-        const listeners = this.nodes.get(path) ?? new Set();
-        this.nodes.set(path, listeners.add(listener));
+        this.nodes.getOrInsert(path, new Set()).add(listener);
       } else {
-        const feed = this.subtrees.get(path) ?? new SubtreeFeed(path);
-        this.subtrees.set(path, feed);
-        feed.listeners.add(listener);
+        this.subtrees.getOrInsertComputed(path, () => new SubtreeFeed(path)).listeners.add(listener);
       }
     }
   }

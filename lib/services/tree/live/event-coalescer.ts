@@ -47,11 +47,7 @@ export class EventCoalescer {
 
   /** A recorder's notifications include the Stat, so no read is needed. */
   push(path: string, kind: ZnodeEventKind, zxid: bigint | null, stat?: Stat | null): void {
-    let state = this.paths.get(path);
-    if (state === undefined) {
-      state = { waiting: new Map(), busy: false, nextReadAt: 0, stat };
-      this.paths.set(path, state);
-    }
+    const state = this.paths.getOrInsert(path, { waiting: new Map(), busy: false, nextReadAt: 0, stat });
     state.stat = stat;
     const zxids = state.waiting.get(kind) ?? [];
     zxids.push(zxid);

@@ -161,8 +161,7 @@ export class MemberWatches {
   private addCover(wanted: string): void {
     const own = [...this.upstreams.values()].filter(({ hasOwnWatch, isCover }) => hasOwnWatch && !isCover);
     const path = coverOf([...own.map((upstream) => upstream.path), wanted]);
-    const cover = this.upstreams.get(path) ?? newUpstream(path);
-    this.upstreams.set(path, cover);
+    const cover = this.upstreams.getOrInsertComputed(path, newUpstream);
     cover.isCover = true;
     this.covers.add(cover);
     const below = own.filter((upstream) => upstream !== cover && this.coverAbove(upstream.path) === cover);

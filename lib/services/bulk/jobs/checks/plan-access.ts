@@ -160,8 +160,7 @@ class MaskSurvey implements PlanAccess {
 
   private isCredential({ cluster, path }: NonNullable<ValueSource>): Promise<boolean> {
     this.isHarmless = false;
-    const gate = this.sources.get(cluster) ?? new ValueGate(findCluster(cluster));
-    this.sources.set(cluster, gate);
+    const gate = this.sources.getOrInsertComputed(cluster, () => new ValueGate(findCluster(cluster)));
     return gate.isMasked(path);
   }
 

@@ -69,8 +69,7 @@ export class QuotaForecast {
     while (at !== '/' && !quotas.has(at)) at = parentPath(at);
     const stages = quotas.get(at);
     if (stages === undefined) return;
-    const sums = stages.get(stage) ?? nothing();
-    stages.set(stage, sums);
+    const sums = stages.getOrInsertComputed(stage, nothing);
     grow(sums.count, growths[op]);
     grow(sums.bytes, bytes);
   }

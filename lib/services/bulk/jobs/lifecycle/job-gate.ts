@@ -116,9 +116,9 @@ export class JobGate {
   private gateOf(cluster: string): ValueGate {
     const sourceHas = (path: string): Promise<boolean> =>
       jobs().store.items.hasAnywhere(this.job.id, cluster, path);
-    const gate =
-      this.gates.get(cluster) ?? new ValueGate(findCluster(cluster), { ...this.options, sourceHas });
-    this.gates.set(cluster, gate);
-    return gate;
+    return this.gates.getOrInsertComputed(
+      cluster,
+      () => new ValueGate(findCluster(cluster), { ...this.options, sourceHas }),
+    );
   }
 }

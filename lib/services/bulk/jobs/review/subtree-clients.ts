@@ -40,9 +40,7 @@ export async function subtreeClientsOf(
   const uses = new Map<bigint, Use>();
   const usesOf = (session: bigint): Use => {
     const id = BigInt.asUintN(64, session);
-    const use = uses.get(id) ?? { ephemerals: 0, watches: 0, writes: 0 };
-    uses.set(id, use);
-    return use;
+    return uses.getOrInsert(id, { ephemerals: 0, watches: 0, writes: 0 });
   };
   const slice = new TimeSlice();
   // The plan knows the first owners, even if the members refuse to list ephemerals.

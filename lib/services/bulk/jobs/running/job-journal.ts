@@ -89,8 +89,7 @@ export class JobJournal {
           added.push(this.entryOf(item, { ...result, ...this.settlementOf(result) }));
       } else if (how === 'gone' || how === 'unsent') dropped.push(id);
       else if (place !== undefined && fault === null) {
-        if (!applied.has(place)) applied.set(place, []);
-        applied.get(place)!.push({ id, after: this.imageOf(result.after) });
+        applied.getOrInsert(place, []).push({ id, after: this.imageOf(result.after) });
       } else settled.push({ id, ...this.settlementOf(result) });
     }
     journalOutcome((journal) => {

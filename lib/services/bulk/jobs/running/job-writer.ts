@@ -47,12 +47,10 @@ export class JobWriter {
   }
 
   linkTo(cluster: ClusterSettings): Link {
-    const link = this.links.get(cluster.id) ?? {
+    return this.links.getOrInsertComputed(cluster.id, () => ({
       reader: new StateReader(cluster),
       sender: new ItemSender(cluster),
-    };
-    this.links.set(cluster.id, link);
-    return link;
+    }));
   }
 
   /** Reads the other halves of pairs. `writtenTo` is the cluster of the items, whose rate of writes covers its reads. */

@@ -131,10 +131,7 @@ async function summarise(pages: AsyncIterable<readonly Entry[]>, move: Pairs): P
   const copyOf = copyPaths(move.roots);
   const sourceOf = copyPaths(reversed(move).roots);
   const acls = new Map<string | null | undefined, NodeImage['acl']>();
-  const at = (copy: string): PairRecord => {
-    if (!pairs.has(copy)) pairs.set(copy, {});
-    return pairs.get(copy)!;
-  };
+  const at = (copy: string): PairRecord => pairs.getOrInsert(copy, {});
   const noteCreate = (entry: Entry): void => {
     const { path } = entry.row;
     if (sourceOf(path) !== null) {

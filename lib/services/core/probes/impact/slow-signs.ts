@@ -102,8 +102,7 @@ export class SlowSigns {
       if (run !== undefined && (mean !== null || after.at - run.to > requestsMin.withinMs)) runs.delete(what);
       return;
     }
-    const run = runs.get(what) ?? new Run(before.at);
-    runs.set(what, run);
+    const run = runs.getOrInsertComputed(what, () => new Run(before.at));
     run.add(before.at, after.at, mean.ms, mean.requests);
     const { from, to, isSevere } = run;
     const count = run.requests - run.burst;

@@ -41,8 +41,7 @@ export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
     const forWriters: Wait = { path, for: holders.filter(({ reads }) => !reads).map(({ owner }) => owner) };
     for (const entry of entries) {
       if (entry.holds) continue;
-      const own = waits.get(entry.owner) ?? [];
-      waits.set(entry.owner, own);
+      const own = waits.getOrInsert(entry.owner, []);
       own.push(entry.reads ? forWriters : forHolders);
       // It also waits for its predecessor, which links it to all entries in between.
       const next = byName.get(entry.waitsFor);
@@ -58,19 +57,12 @@ export function deadlocksOf(locks: readonly HeldLock[]): WaitStep[][] {
  */
 function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[]> {
   const waiters = new Map<Wait, bigint[]>();
-  for (const [session, own] of waits)
-    for (const wait of own) {
-      const others = waiters.get(wait);
-      if (others === undefined) waiters.set(wait, [session]);
-      else others.push(session);
-    }
+  for (const [session, own] of waits) for (const wait of own) waiters.getOrInsert(wait, []).push(session);
   const heldBy = new Map<bigint, Wait[]>();
   const free = new Set<bigint>();
   for (const wait of waiters.keys())
     for (const session of wait.for) {
-      const held = heldBy.get(session);
-      if (held === undefined) heldBy.set(session, [wait]);
-      else held.push(wait);
+      heldBy.getOrInsert(session, []).push(wait);
       if (!waits.has(session)) free.add(session);
     }
   const holdersLeft = new Map([...waiters.keys()].map((wait) => [wait, wait.for.length]));

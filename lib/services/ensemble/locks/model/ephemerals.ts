@@ -17,9 +17,7 @@ export function locksAmong(
       const name = nodeName(path);
       if (recognise(name) === null) continue;
       const parent = parentPath(path);
-      const candidates = parents.get(parent) ?? [];
-      parents.set(parent, candidates);
-      candidates.push({ name, owner, createdAt: null });
+      parents.getOrInsert(parent, []).push({ name, owner, createdAt: null });
     }
   }
   return [...parents].flatMap(([path, candidates]) => queuesOf(candidates).map((queue) => ({ path, queue })));

@@ -62,9 +62,7 @@ export function queuesOf(candidates: readonly Candidate[]): Queue[] {
   for (const entry of found) {
     const kind = kazooReads && entry.family === 'kazoo' && entry.kind === 'lock' ? 'readWrite' : entry.kind;
     const key = `${entry.family} ${kind}`;
-    const group = groups.get(key) ?? [];
-    groups.set(key, group);
-    group.push({ ...entry, kind });
+    groups.getOrInsert(key, []).push({ ...entry, kind });
   }
   return [...groups.values()].flatMap((entries) => {
     const { family, kind } = entries[0]!;

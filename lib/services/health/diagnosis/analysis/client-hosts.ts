@@ -78,8 +78,7 @@ export function reconnectingHosts(snapshots: readonly ClientsSnapshot[]): string
   for (const { sessions } of snapshots)
     for (const [id, { connection, member }] of sessions) {
       if (connection === null) continue;
-      const known = addresses.get(id) ?? new Map<string, string>();
-      addresses.set(id, known.set(connection.address, member ?? ''));
+      addresses.getOrInsert(id, new Map()).set(connection.address, member ?? '');
     }
   const counts = new Map<string, number>();
   for (const known of addresses.values()) {

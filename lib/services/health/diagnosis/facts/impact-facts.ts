@@ -30,13 +30,11 @@ const counted = new WeakMap<object, BusiestHost[]>();
 export function busiestHostsOf(cluster: ClusterSettings, now: number): BusiestHost[] {
   const reading = clusterConnections(cluster).current();
   if (reading === null || Math.abs(now - reading.at) > listValidMs) return [];
-  const found =
-    counted.get(reading) ??
+  return counted.getOrInsertComputed(reading, () =>
     reading.members.flatMap(({ source: { member, truncated }, answer }) => {
       const hosts = [...Map.groupBy(truncated ? [] : (answer ?? []), ({ address }) => hostOf(address))];
       const [top] = hosts.sort(([, left], [, right]) => right.length - left.length);
       return top === undefined ? [] : { member, host: top[0], count: top[1].length, at: reading.at };
-    });
-  counted.set(reading, found);
-  return found;
+    }),
+  );
 }

@@ -16,8 +16,7 @@ const ensembles = new WeakMap<readonly ClusterSettings[], Ensembles>();
 function ensemblesOf(clusters: readonly ClusterSettings[]): Ensembles {
   const byMember = new Map<string, ClusterSettings[]>();
   for (const cluster of clusters)
-    for (const name of cluster.members.map(memberName))
-      byMember.set(name, [...(byMember.get(name) ?? []), cluster]);
+    for (const name of cluster.members.map(memberName)) byMember.getOrInsert(name, []).push(cluster);
   const sharing = ({ members }: ClusterSettings) =>
     new Set(members.flatMap((member) => byMember.get(memberName(member))!));
   return new Map(clusters.map((cluster) => [cluster.id, [...sharing(cluster)]]));
@@ -26,8 +25,7 @@ function ensemblesOf(clusters: readonly ClusterSettings[]): Ensembles {
 /** Several configured clusters may point to the same ensemble, for example with different chroots. */
 function sameEnsemble({ id }: ClusterSettings): readonly ClusterSettings[] {
   const { clusters } = consoleHost().settings;
-  if (!ensembles.has(clusters)) ensembles.set(clusters, ensemblesOf(clusters));
-  return ensembles.get(clusters)!.get(id) ?? [];
+  return ensembles.getOrInsertComputed(clusters, ensemblesOf).get(id) ?? [];
 }
 
 /** Returns the running and recent rolling restarts of the cluster's ensemble. */

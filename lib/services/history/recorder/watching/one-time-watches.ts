@@ -181,9 +181,7 @@ export class OneTimeWatches {
     list?.onRead(name, czxid);
     if (czxid === 'hidden' || (czxid === null ? !this.early.has(parent) : !isNew)) return;
     if ((list !== undefined && !this.isWaiting(parent)) || !this.follows(parent)) return;
-    const early = this.early.get(parent) ?? [];
-    early.push({ name, czxid });
-    this.early.set(parent, early);
+    this.early.getOrInsert(parent, []).push({ name, czxid });
   }
 
   /** Each change of a list needs all of it again, so a long one is not watched. */

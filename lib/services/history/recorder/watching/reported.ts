@@ -119,8 +119,7 @@ export class ReportedZnodes {
     const owners = [...new Set([...(this.waiting.get(path)?.owners ?? []), ...this.ownersOf(path)])];
     if (owners.length === 0) owners.push(this);
     this.waiting.set(path, { reported, place, owners });
-    for (const owner of owners)
-      this.queues.set(owner, (this.queues.get(owner) ?? new Set<string>()).add(path));
+    for (const owner of owners) this.queues.getOrInsert(owner, new Set()).add(path);
   }
 
   private delete(path: string): void {

@@ -55,7 +55,7 @@ export const differentSettings: ProblemDetector<'settingsDiffer'> = ({ settings,
     // Without a majority, no single member is the outlier.
     const reported = found.map(({ member, own }) => `${member} ${own}`).join(', ');
     for (const { member, own } of others === null ? [{ member: null, own: reported }] : found)
-      outliers.set(member, [...(outliers.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);
+      outliers.getOrInsert(member, []).push({ name: row.name, own, others: others ?? '' });
   }
   return [...outliers].map(([member, differences]): ProblemOf<'settingsDiffer'> => {
     const [first, ...rest] = differences;
