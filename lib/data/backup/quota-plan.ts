@@ -88,7 +88,7 @@ export class QuotaPlanner {
     }
     // An inner quota would take its znodes out of the outer one's count.
     const isNested = (other: string): boolean => isDescendant(owner, other) || isDescendant(other, owner);
-    if (current === undefined && [...this.live.keys()].some(isNested)) return 'quotaNested';
+    if (current === undefined && this.live.keys().some(isNested)) return 'quotaNested';
     const wanted: QuotaWrite[] = [
       ...ancestorPaths(limitsPath(owner))
         .slice(3)

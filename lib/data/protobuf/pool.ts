@@ -93,7 +93,7 @@ function unitsOf(files: readonly ProtoFile[], faults: ProtoFileError[]): ProtoUn
   for (const file of files) {
     try {
       for (const unit of readFile(file)) {
-        const taken = [...unit.types.keys()].find((type) => owners.has(type));
+        const taken = unit.types.keys().find((type) => owners.has(type));
         if (taken !== undefined) {
           const owner = owners.get(taken)!;
           if (owner.from === '' || isSame(owner, unit)) continue;
@@ -177,7 +177,7 @@ function requireTypes(proto: FileDescriptorProto, exists: (name: string) => bool
 }
 
 function inOrder(made: ReadonlyMap<ProtoUnit, FileDescriptorProto>): FileDescriptorProto[] {
-  const byName = new Map([...made.values()].map((proto) => [proto.name, proto]));
+  const byName = new Map(made.values().map((proto) => [proto.name, proto]));
   const ordered = new Set<FileDescriptorProto>();
   const open = new Set<string>();
   const add = (proto: FileDescriptorProto): void => {

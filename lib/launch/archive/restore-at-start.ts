@@ -131,7 +131,7 @@ async function restoreNewest(
 async function listArchives(store: ArchiveStore): Promise<Omit<Listing, 'record'>> {
   const sizes = await store.list();
   const archives = archivesAmong(sizes);
-  const unknown = [...sizes.keys()].find((name) => /\.(age|zip)$/.test(name));
+  const unknown = sizes.keys().find((name) => /\.(age|zip)$/.test(name));
   if (archives.length === 0 && unknown !== undefined)
     throw new Error(`This Zoodeck did not write ${unknown}. Restore it with "zoodeck restore", or move it.`);
   const installations = new Set(archives.map(({ installation }) => installation));

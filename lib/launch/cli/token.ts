@@ -85,7 +85,7 @@ export function limitsOf(
       throw new StartupError(`"${path}" is not a valid path, such as /app/orders/**: ${fault}.`);
     pathsByCluster.set(cluster, [...(pathsByCluster.get(cluster) ?? []), path].sort());
   }
-  const [paths, ...others] = new Set([...pathsByCluster.values()].map((list) => JSON.stringify(list)));
+  const [paths, ...others] = new Set(pathsByCluster.values().map((list) => JSON.stringify(list)));
   if (others.length > 0)
     throw new StartupError(
       'The same paths must be given for each cluster. Make a token for each one instead.',

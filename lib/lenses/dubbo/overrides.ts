@@ -59,7 +59,7 @@ export function overridesOfValue(path: string, text: string | null): Override[] 
   if (text === null) return [{ path, address: null, settings: '' }];
   if (!isInForce(text)) return [];
   return configsOf(text.replace(/(^|\s)#.*/g, '')).flatMap((config) => {
-    const found = new Set([...config.matchAll(settingLine)].map(([, name, value]) => `${name}=${value}`));
+    const found = new Set(config.matchAll(settingLine).map(([, name, value]) => `${name}=${value}`));
     const settings = [...found].slice(0, settingsMax).join(' ') + (found.size > settingsMax ? ' …' : '');
     return found.size === 0 ? [] : addressesOf(config).map((address) => ({ path, address, settings }));
   });

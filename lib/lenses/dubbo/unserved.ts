@@ -191,8 +191,8 @@ export function unservedFindings(interfaces: readonly Interface[], owners: Owner
   const byReference = Map.groupBy(needs, ({ subject, demand }) => `${demand.verdict.reason} ${subject}`);
   const byApplication = Map.groupBy(hidden, (one) => `${one.demand.verdict.reason} ${discoveredIn(one)}`);
   return [
-    ...[...byReference.values()].map((own) => unmetFinding(own, owners)),
-    ...[...byApplication.values()].map(discoveryFinding),
+    ...byReference.values().map((own) => unmetFinding(own, owners)),
+    ...byApplication.values().map(discoveryFinding),
     ...interfaces.flatMap(blocked),
   ];
 }

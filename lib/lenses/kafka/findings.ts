@@ -16,7 +16,7 @@ function impossibleMinimum(cluster: Cluster): Finding[] {
   const { root, topics } = cluster;
   const found = topics.filter(
     ({ minInSync, partitions, isDeleted }) =>
-      !isDeleted && minInSync !== null && [...partitions.values()].some(({ length }) => length < minInSync),
+      !isDeleted && minInSync !== null && partitions.values().some(({ length }) => length < minInSync),
   );
   if (found.length === 0) return [];
   const names = listSome(found.map(({ name }) => name));

@@ -50,10 +50,9 @@ export function secondsOf(text: string): number | null {
   if (hours !== undefined)
     return ((Number(days) * 24 + Number(hours)) * 60 + Number(minutes)) * 60 + Number(seconds);
   if (!/^(\s*\d+\s*[dhms]\s*)+$/.test(text)) return null;
-  return [...text.matchAll(/(\d+)\s*([dhms])/g)].reduce(
-    (sum, [, count, unit]) => sum + Number(count) * units[unit!]!,
-    0,
-  );
+  return text
+    .matchAll(/(\d+)\s*([dhms])/g)
+    .reduce((sum, [, count, unit]) => sum + Number(count) * units[unit!]!, 0);
 }
 
 /** Parses `host`, `host:port`, `[::1]:88` or `tcp/host`. Returns null for unsupported forms, such as an HTTPS proxy. */

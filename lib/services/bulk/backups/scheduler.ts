@@ -107,9 +107,9 @@ class Scheduler {
   }
 
   private startDueOn(cluster: ClusterSettings): void {
-    const isBeingRead = [...this.runningBySchedule.values()].some(
-      (running) => running.cluster === cluster.id && running.upload === null,
-    );
+    const isBeingRead = this.runningBySchedule
+      .values()
+      .some((running) => running.cluster === cluster.id && running.upload === null);
     if (this.isStopped || isBeingRead) return;
     void this.scheduling.of(cluster).run(() => {
       const unusable: Error[] = [];

@@ -340,8 +340,7 @@ class Planner {
     this.join(record, home);
     home.names = [...new Set([...home.names, ...record.names])];
     // The stored rows have been found, so the other unused records count only for their rules.
-    const isOfEntry = (identity: string) =>
-      [...this.chosen.values()].some((one) => one.identity === identity);
+    const isOfEntry = (identity: string) => this.chosen.values().some((one) => one.identity === identity);
     const union = (...lists: string[][]) =>
       without([...new Set(lists.flat())], home.identity).slice(0, doubtsMax);
     home.doubts = union(

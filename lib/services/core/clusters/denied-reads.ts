@@ -22,7 +22,7 @@ export class DeniedReads {
   note(path: string, now = clock.now()): void {
     if (isSystem(path) || this.checked.has(path)) return;
     // An unreadable znode may have many unreadable descendants. Only the topmost is tracked.
-    const above = [...this.entries.values()].find((one) => isWithin(path, one.path));
+    const above = this.entries.values().find((one) => isWithin(path, one.path));
     if (above !== undefined) return void this.entries.set(above.path, { ...above, at: now });
     for (const below of this.entries.keys()) if (isDescendant(below, path)) this.entries.delete(below);
     if (this.entries.size < entriesMax) this.entries.set(path, { path, since: now, at: now });

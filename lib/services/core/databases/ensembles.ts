@@ -193,7 +193,7 @@ class Registry {
   }
 
   get withholdsRows(): boolean {
-    return [...this.withheld.values()].some(({ keys }) => keys.size > 0);
+    return this.withheld.values().some(({ keys }) => keys.size > 0);
   }
 
   forget(key: string): void {

@@ -96,7 +96,7 @@ export class Prober {
 
   /** Whether a member that answered last time is being probed, so that its row is about to change. */
   get awaitsReading(): boolean {
-    return [...this.pending.keys()].some((name) => this.rows.get(name)?.reading?.up === true);
+    return this.pending.keys().some((name) => this.rows.get(name)?.reading?.up === true);
   }
 
   /** Returns the rows for a page, and keeps probing regularly until no page has called this for a while. */
@@ -249,7 +249,7 @@ function ownShareOf(settings: ClusterSettings, member: string): NonNullable<Prob
     correct: (reading, counted) =>
       share.without(reading, counted, {
         slowSyncs: probes.get(member)!.slowSyncs,
-        lapsedSessions: [...probes.values()].reduce((sum, { lapsed }) => sum + lapsed, 0),
+        lapsedSessions: probes.values().reduce((sum, { lapsed }) => sum + lapsed, 0),
       }),
   };
 }

@@ -184,9 +184,7 @@ export class DataComparison {
       ({ member }, index) => found.findIndex((one) => one.member === member) === index,
     );
     const cover = (pairs: readonly Pair[]): boolean =>
-      [...this.serving.keys()].every((name) =>
-        pairs.some(({ left, right }) => left === name || right === name),
-      );
+      this.serving.keys().every((name) => pairs.some(({ left, right }) => left === name || right === name));
     const equal = current.filter(isEqual);
     if (differences.length > 0) return { result: 'different', differences };
     if (this.serving.size < 2) return { result: 'alone', differences };

@@ -99,7 +99,7 @@ export async function compareMembers(
   const needsTest = comparison.needsDigestTest || haveDifferentDigests([...logs.values()]);
   comparison.addDigests(logs, needsTest ? await testDigests(ports, names) : new Map(), at);
   if (!comparison.needsSamples(at - recentMs)) return;
-  if (!needsTest && [...serving.values()].some(isUnusedEpoch)) await ports.transact();
+  if (!needsTest && serving.values().some(isUnusedEpoch)) await ports.transact();
   comparison.addSamples(await samplesOf(ports, names), at);
 }
 

@@ -120,7 +120,7 @@ class LockMonitor {
 
   poll(now: number): void {
     if (this.reads.isBusy) return;
-    const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
+    const isEager = this.isConnected || this.uses.values().some((use) => isCrowded(use, this.uses));
     const canRest = this.uses.size === 0 && this.known.size === 0 && isLargeFleet();
     const isDue =
       Math.abs(now - this.readAt) >= everyMs[canRest ? 'withoutLocks' : isEager ? 'looking' : 'alone'];

@@ -48,7 +48,6 @@ export async function skipsAcls(cluster: ClusterSettings): Promise<boolean | nul
   const members = await reading.fresh(clock.now());
   if (members.some((lines) => lines.get('zookeeper.skipACL') === 'yes')) return true;
   // The file alone does not show a setting on the command line.
-  const hasProperties = (lines: Lines): boolean =>
-    [...lines.keys()].some((key) => key.startsWith('zookeeper.'));
+  const hasProperties = (lines: Lines): boolean => lines.keys().some((key) => key.startsWith('zookeeper.'));
   return members.every(hasProperties) ? false : null;
 }

@@ -132,12 +132,12 @@ export class KeyHistory {
 
   /** Returns the keys in the members' newest replies, sorted. */
   keys(): string[] {
-    return [...new Set([...this.layouts.values()].flatMap(({ indexes }) => [...indexes.keys()]))].sort();
+    return [...new Set(this.layouts.values().flatMap(({ indexes }) => indexes.keys()))].sort();
   }
 
   /** Returns the time of a key's oldest value, or null if there is none. */
   since(key: string): number | null {
-    const hasKey = ({ rows }: Round) => [...rows.values()].some(({ layout }) => layout.indexes.has(key));
+    const hasKey = ({ rows }: Round) => rows.values().some(({ layout }) => layout.indexes.has(key));
     return this.rounds().find(hasKey)?.at ?? null;
   }
 

@@ -157,7 +157,7 @@ export class Sampler {
     // If the first round lasts into the next interval, it is dated there. Otherwise the charts would begin with a gap.
     const at = last === null ? Math.max(due, clock.now() - (clock.now() % this.everyMs)) : due;
     // While no member answers, the console's own network may be down, so the latency probe's results are left out.
-    const isSilent = [...readings.values()].every(({ silence }) => silence !== undefined);
+    const isSilent = readings.values().every(({ silence }) => silence !== undefined);
     const rows = [...readings].flatMap(([member, reading]) => {
       if (reading.inconclusive !== undefined) return [];
       const trail = trailOf(member);

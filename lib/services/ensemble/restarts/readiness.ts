@@ -13,7 +13,7 @@ export const serves = (reading: ProbeReading | null | undefined): boolean =>
   ['leader', 'follower', 'observer'].includes(reading?.role ?? '');
 
 export const leaderOf = ({ readings }: EnsembleSnapshot): ProbeReading | undefined =>
-  [...readings.values()].find(({ role }) => role === 'leader');
+  readings.values().find(({ role }) => role === 'leader');
 
 export function absence(member: string, reading: ProbeReading): Reason | null {
   if (reading.hop !== undefined) return { cause: 'tunnel', ...reading.hop };
@@ -66,7 +66,7 @@ export function whyImpossible(snapshot: EnsembleSnapshot): Reason | null {
     return reason('hidden');
   const removed = quorum.removed?.find((name) => !serves(readings.get(name)));
   if (removed !== undefined) return reason('removed', { member: removed });
-  if (![...readings.values()].every(serves)) return null;
+  if (!readings.values().every(serves)) return null;
   const needed = members.find(({ name }) =>
     restartRefusals(snapshot, name, 0).some(({ why }) => why === 'noSpare'),
   );

@@ -29,7 +29,7 @@ export async function currentCoverage<Answer>(
   if (lists.every(({ state }) => state === 'whole')) {
     if (isFrozen(cluster)) return 'complete';
     const readings = await clusterProber(cluster).refresh(probeAgeMaxMs);
-    if ([...readings.values()].some(({ role }) => role !== 'standalone'))
+    if (readings.values().some(({ role }) => role !== 'standalone'))
       await firstSettings(cluster, clock.now(), idsWaitMs);
   }
   return coverageOf(lists, availabilityNow(cluster), hasTreeCopy(cluster) ? 1 : 0);

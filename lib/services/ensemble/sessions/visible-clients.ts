@@ -36,7 +36,7 @@ function filterPaths(
 
 function watchesWithin(reading: WatchReading, sees: PathFilter): WatchReading {
   const byPath = new Map([...reading.byPath].filter(([path]) => sees(path)));
-  const watches = [...byPath.values()].reduce((sum, sessions) => sum + sessions.length, 0);
+  const watches = byPath.values().reduce((sum, sessions) => sum + sessions.length, 0);
   return { ...reading, byPath, bySession: filterPaths(reading.bySession, sees), watches };
 }
 

@@ -172,9 +172,9 @@ function requireIdle(id: string): void {
 
 export function requireNoWork(id: string): void {
   const { store, busy } = jobs();
-  const hasJob = [...busy.keys()].some(
-    (job) => store.get(job)?.cluster === id || store.items.clustersOf(job).includes(id),
-  );
+  const hasJob = busy
+    .keys()
+    .some((job) => store.get(job)?.cluster === id || store.items.clustersOf(job).includes(id));
   const isRestarting = clusterRestarts.made(id)?.plans.some(({ state }) => state === 'running') === true;
   if (!hasJob && !isRestarting) return;
   throw new ApiError(

@@ -88,7 +88,7 @@ export class Alertmanager {
     const firing = byFingerprint(alerts);
     for (const [key, { at }] of posted) if (now - at > validMs && !firing.has(key)) posted.delete(key);
     const isDue = (key: string) => Math.abs(now - (posted.get(key)?.at ?? -Infinity)) >= resendMs;
-    return [...posted.keys()].some((key) => !firing.has(key)) || [...firing.keys()].some(isDue);
+    return posted.keys().some((key) => !firing.has(key)) || firing.keys().some(isDue);
   }
 
   private async postChanges(alerts: readonly PostableAlert[], now: number): Promise<void> {
@@ -99,7 +99,7 @@ export class Alertmanager {
     for (const [key, alert] of firing) posted.set(key, { alert, at: now });
     await this.post(
       [
-        ...[...firing.values()].map((alert) => ({ alert, endsAt: now + validMs })),
+        ...firing.values().map((alert) => ({ alert, endsAt: now + validMs })),
         ...ended.map(([, { alert }]) => ({ alert, endsAt: now })),
       ],
       now,

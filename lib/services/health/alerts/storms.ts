@@ -93,7 +93,7 @@ export function summarized(notices: readonly Notice[]): Notice[] {
   const ofSubjects = notices.filter(({ condition }) => isOfSubject(condition));
   return [
     ...notices.filter(({ condition }) => !isOfSubject(condition)),
-    ...[...Map.groupBy(ofSubjects, courseOf).values()].map(summaryOf),
+    ...Map.groupBy(ofSubjects, courseOf).values().map(summaryOf),
   ];
 }
 

@@ -65,12 +65,10 @@ export class KnownRoots {
 
   private keep(roots: readonly LensRoot[]): void {
     const distinct = new Map(roots.map(({ lens, path }) => [rootKeyOf({ lens, path }), { lens, path }]));
-    this.all = [...Map.groupBy([...distinct.values()], ({ lens }) => lens.system)].flatMap(
-      ([system, own]) => {
-        if (own.length > rootsMax) this.overLimit.set(system, own.length);
-        return own.slice(0, rootsMax);
-      },
-    );
+    this.all = [...Map.groupBy(distinct.values(), ({ lens }) => lens.system)].flatMap(([system, own]) => {
+      if (own.length > rootsMax) this.overLimit.set(system, own.length);
+      return own.slice(0, rootsMax);
+    });
   }
 
   pathsOf(system: System): string[] {

@@ -33,7 +33,7 @@ export function startAdviceOf(
   const { layout, record, continuity } = observed;
   const hasLeader = members.some(({ isServing }) => isServing);
   // A session can show that a member serves, but not which history.
-  const isWatched = [...continuity.lastServings.values()].some(({ meanwhile }) => meanwhile === 'serving');
+  const isWatched = continuity.lastServings.values().some(({ meanwhile }) => meanwhile === 'serving');
   const isComplete = !(hasLostData(record) && now - record.last!.end.at < dayMs);
   // Observers count too: they have no vote, but can have the only copy. No order is taken from this plan.
   const voters = members.map(({ name, isServing }): Voter & AdvisedMember => {

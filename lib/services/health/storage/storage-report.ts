@@ -40,9 +40,7 @@ export async function storageReport(): Promise<StorageResponse> {
   const limited: Partial<Record<string, boolean>> = {
     metrics: metrics.isLimiting,
     history: history.isLimiting,
-    recorders: [...recorders.values()].some(
-      ({ changes, restore }) => changes.isLimiting || restore.isLimiting,
-    ),
+    recorders: recorders.values().some(({ changes, restore }) => changes.isLimiting || restore.isLimiting),
   };
   return {
     folder: dataDir,
@@ -80,7 +78,7 @@ async function bytesByCluster(db: Db): Promise<Map<string, number>> {
     });
   const scale = Math.min(
     overheadMax,
-    pagesOf(db).usedBytes / [...rows.values()].reduce((sum, part) => sum + part, 1),
+    pagesOf(db).usedBytes / rows.values().reduce((sum, part) => sum + part, 1),
   );
   return new Map([...rows].map(([key, part]) => [key, Math.ceil(part * scale)]));
 }

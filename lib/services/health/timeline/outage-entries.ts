@@ -42,5 +42,5 @@ export function outageEntriesOf(events: readonly StoredEvent[]): TimelineEntry[]
     else if (kind !== 'roleChanged') entry(kind, null);
     else if (!electionRoles.includes(from) || !electionRoles.includes(to)) entry('role', to);
   }
-  return [...entries, ...[...open.values()].map((start) => outageOf(start, { until: null, lasts: true }))];
+  return [...entries, ...open.values().map((start) => outageOf(start, { until: null, lasts: true }))];
 }

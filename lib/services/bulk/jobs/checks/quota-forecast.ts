@@ -108,7 +108,7 @@ export class QuotaForecast {
     for (const [id, quotas] of this.clusters)
       for (const [path, stages] of quotas) {
         const freed = (what: keyof Sums): number =>
-          [...stages.values()].reduce((sum, one) => sum - one[what].now, 0);
+          stages.values().reduce((sum, one) => sum - one[what].now, 0);
         if (cancelled() || (freed('count') <= 0 && freed('bytes') <= 0)) continue;
         const excesses = await excessesOf(
           findCluster(id),

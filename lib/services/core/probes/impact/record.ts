@@ -158,12 +158,12 @@ export class ImpactRecord implements Impact {
   /** Whether clients have suffered so recently that it may happen again. */
   isSuspicious(now: number): boolean {
     const isRecent = (at: number) => Math.abs(now - at) <= recurrenceMaxMs;
-    return isRecent(this.waveAt) || [...this.members.values()].some(({ signAt }) => isRecent(signAt));
+    return isRecent(this.waveAt) || this.members.values().some(({ signAt }) => isRecent(signAt));
   }
 
   /** Whether a few more readings would soon confirm or refute a stall. */
   needsReadings(hasProbe: boolean): boolean {
-    return [...this.members.values()].some((member) => member.needsReading(hasProbe));
+    return this.members.values().some((member) => member.needsReading(hasProbe));
   }
 
   /** The figure changes only with a reading, so that all callers get the same one. */

@@ -128,7 +128,7 @@ export class SilentPeriod {
    */
   judge(found: Availability): 'worked' | 'failed' | null {
     const voters = listedVoters(found);
-    const servedAt = Math.max(...[...this.runs.values()].map((run) => run?.last.at ?? 0));
+    const servedAt = Math.max(...this.runs.values().map((run) => run?.last.at ?? 0));
     let restarted = 0;
     for (const member of voters) {
       const { name, readings } = member;

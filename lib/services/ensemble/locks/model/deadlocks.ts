@@ -65,7 +65,7 @@ function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[
       heldBy.getOrInsert(session, []).push(wait);
       if (!waits.has(session)) free.add(session);
     }
-  const holdersLeft = new Map([...waiters.keys()].map((wait) => [wait, wait.for.length]));
+  const holdersLeft = new Map(waiters.keys().map((wait) => [wait, wait.for.length]));
   const waitsLeft = new Map([...waits].map(([session, own]) => [session, own.length]));
   const end = (wait: Wait): void => {
     for (const session of waiters.get(wait) ?? []) {
@@ -83,10 +83,7 @@ function stuckOf(waits: ReadonlyMap<bigint, readonly Wait[]>): Map<bigint, Wait[
       if (left === 0) end(wait);
     }
   const stuck = new Map(
-    [...waiters.keys()].map((wait) => [
-      wait,
-      { ...wait, for: wait.for.filter((session) => !free.has(session)) },
-    ]),
+    waiters.keys().map((wait) => [wait, { ...wait, for: wait.for.filter((session) => !free.has(session)) }]),
   );
   return new Map(
     [...waits].flatMap(([session, own]) =>

@@ -63,8 +63,7 @@ function listingOf(cluster: ClusterSettings, reading: SessionReading): SessionLi
       [...sessions].flatMap(([id, { connection }]) => (connection ? [[id, connection]] : [])),
     ),
     isWhole: !isCut && reading.coverage === 'complete',
-    living:
-      ephemerals === null || isCut ? null : new Map([...sessions.keys()].map((id) => [id, parentOf(id)])),
+    living: ephemerals === null || isCut ? null : new Map(sessions.keys().map((id) => [id, parentOf(id)])),
   };
 }
 

@@ -101,7 +101,7 @@ export class Root implements WatchRoot {
 
   readsPerMinute(nowMs: number): number {
     for (const atMs of this.reads.keys()) if (Math.abs(nowMs - atMs) > minuteMs) this.reads.delete(atMs);
-    return [...this.reads.values()].reduce((sum, count) => sum + count, 0);
+    return this.reads.values().reduce((sum, count) => sum + count, 0);
   }
 
   get isDenied(): boolean {

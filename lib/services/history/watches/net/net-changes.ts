@@ -81,7 +81,7 @@ const depthOf = (path: string): number => (path === '/' ? 0 : path.split('/').le
 /** Merges the counts of the deepest paths into their parents, until at most `max` paths are left. */
 export function lifted(passing: ReadonlyMap<string, Passing>, max: number): Map<string, Passing> {
   if (passing.size <= max) return new Map(passing);
-  const deepest = Math.max(...[...passing.keys()].map(depthOf));
+  const deepest = Math.max(...passing.keys().map(depthOf));
   const fewer = new Map<string, Passing>();
   for (const [path, one] of passing)
     addPassing(fewer, depthOf(path) === deepest ? parentPath(path) : path, one);
