@@ -48,7 +48,10 @@ export class BackupCalendar {
     const { cron, zone } = this;
     if (cron === null) return null;
     if (zone === null) return cron.nextRun(new Date(at))?.getTime() ?? null;
-    const { offsetNanoseconds } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(zone);
+    // The time of a file has a fraction, which Temporal refuses.
+    const { offsetNanoseconds } = Temporal.Instant.fromEpochMilliseconds(Math.floor(at)).toZonedDateTimeISO(
+      zone,
+    );
     for (let clock = new Date(at + offsetNanoseconds / 1e6); ;) {
       const next = cron.nextRun(clock);
       if (next === null) return null;
