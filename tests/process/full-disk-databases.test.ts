@@ -6,11 +6,10 @@ import { openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
-import { isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
-import type { Db } from '@/lib/store/sqlite/driver';
+import { diskFailureCode, isDiskFailure, tryWrite } from '@/lib/store/sqlite/disk-failure';
+import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
 import { accessOf, openOrWait } from '@/lib/store/sqlite/open-or-wait';
-import { root } from '../support/member';
 import { mountSmallDisk, type SmallDisk } from '../support/small-disk';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
@@ -46,7 +45,7 @@ function writeEarlier(ending: 'stop' | 'crash' | 'copy'): void {
   const sql = `PRAGMA journal_mode = WAL; ${first}; PRAGMA user_version = 1; INSERT INTO small VALUES (1); INSERT INTO large VALUES (2)`;
   const end = ending === 'stop' ? 'db.close()' : 'process.reallyExit(0)';
   const program = `const db = new (require('node:sqlite').DatabaseSync)(process.argv[1]); db.exec(process.argv[2]); ${end}`;
-  execFileSync(process.execPath, ['-e', program, file, sql], { cwd: root });
+  execFileSync(process.execPath, ['-e', program, file, sql]);
   if (ending === 'copy') rmSync(`${file}-shm`);
 }
 
@@ -102,6 +101,32 @@ test('a transaction fails with the full disk, not with its rollback', () => {
   disk.free();
   write();
   expect(valuesOf(db, 'large')).toHaveLength(1);
+});
+
+function diskFailureOf(write: () => unknown): string | null {
+  try {
+    write();
+    return null;
+  } catch (error) {
+    return diskFailureCode(error);
+  }
+}
+
+test('shared memory that has no room counts as a failure of the disk', () => {
+  writeEarlier('stop');
+  disk.fill();
+  using db = connectDatabase(file);
+  expect(diskFailureOf(() => valuesOf(db, 'small'))).toBe('SQLITE_IOERR_SHMSIZE');
+});
+
+test('a write beyond a limit counts as a failure of the disk, like one beyond a quota', () => {
+  using db = openDatabase(file, [first]);
+  const limitFiles = (bytes: string): unknown =>
+    execFileSync('prlimit', [`--pid=${process.pid}`, `--fsize=${bytes}:`]);
+  limitFiles('1000000');
+  const code = diskFailureOf(() => db.exec('INSERT INTO large VALUES (zeroblob(2000000))'));
+  limitFiles('unlimited');
+  expect(code).toBe('SQLITE_IOERR_WRITE');
 });
 
 describe('accounts on a full disk', () => {
