@@ -41,7 +41,7 @@ export class ChildLists {
       this.drop(oldest);
     }
     this.lists.set(slot, detachedBytes(list));
-    this.bytes += copy.length;
+    this.bytes += list.length;
   }
 
   /** Call this before a node's children change. */
