@@ -17,7 +17,7 @@ const primaryNames: Readonly<Record<number, string>> = {
   26: 'NOTADB',
 };
 
-/** These tell a failed write from a failed read. Other extended results have the name of their primary one. */
+/** These distinguish a failed write from a failed read. Other extended results have the name of their primary one. */
 const extendedNames: Readonly<Record<number, string>> = {
   266: 'IOERR_READ',
   522: 'IOERR_SHORT_READ',
