@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { runningPlatform } from '@/lib/base/running-platform';
 import { consoleHost } from './host';
 
 export interface PrivateSocket {
@@ -22,7 +23,7 @@ function privateFolder(purpose: string): string {
 export function privateSocket(purpose: string): PrivateSocket {
   const folder = privateFolder(purpose);
   return {
-    path: process.platform === 'win32' ? `\\\\?\\pipe\\${folder}` : `${folder}/socket`,
+    path: runningPlatform() === 'win32' ? `\\\\?\\pipe\\${folder}` : `${folder}/socket`,
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };
 }

@@ -1,5 +1,6 @@
 import { isIP } from 'node:net';
 import path from 'node:path';
+import { runningPlatform } from '@/lib/base/running-platform';
 import type { SshTarget } from '@/lib/base/ssh-target';
 import { lookup } from '@/lib/client/lookup';
 import { defaultSshSettings } from '@/lib/config/tunnel-schema';
@@ -39,7 +40,7 @@ export function configFiles(config: string | null): ConfigFile[] {
   if (config === null) return [];
   const own = { file: expandHome(config), folder: expandHome('~/.ssh') };
   if (config !== defaultSshSettings.config) return [own];
-  const folder = process.platform === 'win32' ? `${process.env.ProgramData}\\ssh` : '/etc/ssh';
+  const folder = runningPlatform() === 'win32' ? `${process.env.ProgramData}\\ssh` : '/etc/ssh';
   return [own, { file: path.join(folder, 'ssh_config'), folder }];
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { runningPlatform } from '@/lib/base/running-platform';
 import { connectDatabase, type Db } from './driver';
 import { migrate, pendingMigrations, versionOf } from './open';
 
@@ -25,7 +26,7 @@ export function readOnlyUri(file: string): string {
   const immutable = `${href}?immutable=1`;
   const withLog = `${href}?mode=ro&vfs=unix-none`;
   if (!hasBytes(`${file}-wal`)) return immutable;
-  if (process.platform === 'win32') return `${href}?mode=ro`;
+  if (runningPlatform() === 'win32') return `${href}?mode=ro`;
   using db = connectDatabase(withLog);
   try {
     db.exec(`${exclusive}; PRAGMA wal_checkpoint`);
