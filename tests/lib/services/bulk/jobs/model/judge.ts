@@ -197,6 +197,7 @@ export class Judge {
   }
 
   hasLostReply = false;
+  hasCrashed = false;
 
   /** A copy does not fail at a new value, and skips only sources that were deleted. */
   private checkSources(rows: readonly JobItemRow[]): void {
@@ -216,10 +217,14 @@ export class Judge {
     const { view, findings } = this;
     const done = [...jobs().store.items.report(view.id)].filter(({ state }) => state === 'done').length;
     const head = journal().head(view.id)!.row;
-    const line = [...accounts().audit.between(0, 1e9, {})].findLast(
-      ({ details }) => details?.['change'] === head.id,
-    )!;
-    const counts = [view.done, head.items, line.details!['items']];
+    const ends = [...accounts().audit.between(0, 1e9, {})].filter(
+      ({ details, result }) => details?.['change'] === head.id && result !== 'started',
+    );
+    const line = ends.at(-1)!;
+    // Each run ends with a line that counts its own changes, unless the console has crashed.
+    const runs = ends.map(({ details }) => Number(details!['items']));
+    const logged = this.hasCrashed ? [view.doneBefore ?? 0, runs.at(-1)!] : runs;
+    const counts = [view.done, head.items, logged.reduce((sum, count) => sum + count)];
     if (counts.some((count) => count !== done))
       findings.push(`${done} changes are done, but the counts are ${counts.join()}`);
     const isPart = done > 0 && done < view.total;

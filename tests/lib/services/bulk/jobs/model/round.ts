@@ -139,6 +139,7 @@ class Round implements Outcome {
     if (failure === undefined) return;
     this.events.push(failure);
     judge.hasLostReply ||= failure === 'loseReply' || failure === 'loseRequest' || failure === 'crash';
+    judge.hasCrashed ||= failure === 'crash';
     if (failure === 'stop' || (failure === 'loseReply' && random.chance(0.3)))
       await world.call('DELETE', job);
     if (failure !== 'loseRequest' && !(failure === 'meddle' && random.chance(0.5))) await write.forward();
