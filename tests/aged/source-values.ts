@@ -1,4 +1,4 @@
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 
 /**
  * Computes all texts that an expression in the source can have. It follows constants, parameters to their callers,
@@ -30,7 +30,7 @@ export function nodesOf<Kind extends ts.Node>(
   const found: Kind[] = [];
   const visit = (node: ts.Node): void => {
     if (isKind(node)) found.push(node);
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(root);
   return found;
@@ -41,8 +41,8 @@ export const calledName = ({ expression }: ts.CallExpression): string =>
 
 function declaredIn(node: ts.Node): readonly Declaration[] {
   const bound = (one: Exclude<Declaration, ts.FunctionDeclaration>): Declaration[] =>
-    ts.isIdentifier(one.name) ? [one] : [...one.name.elements].filter(ts.isBindingElement).flatMap(bound);
-  if (ts.isFunctionLike(node)) return node.parameters.flatMap(bound);
+    one.name !== undefined && ts.isBindingPattern(one.name) ? one.name.elements.flatMap(bound) : [one];
+  if (ts.isFunctionLikeDeclaration(node)) return node.parameters.flatMap(bound);
   if (ts.isForOfStatement(node) && ts.isVariableDeclarationList(node.initializer))
     return node.initializer.declarations.flatMap(bound);
   if (!ts.isBlock(node) && !ts.isSourceFile(node)) return [];
@@ -97,7 +97,7 @@ export class SourceValues {
   private value(node: ts.Expression, scope: Scope): Value {
     const lazy = (part: ts.Expression) => () => this.value(part, scope);
     this.used.add(node);
-    if (ts.isStringLiteralLike(node) || ts.isNumericLiteral(node)) return node.text;
+    if (ts.isStringLiteralLikeNode(node) || ts.isNumericLiteral(node)) return node.text;
     if (ts.isTemplateExpression(node))
       return node.templateSpans.reduce(
         (text, span) => text + this.text(span.expression, scope) + span.literal.text,
@@ -112,7 +112,9 @@ export class SourceValues {
       return new Map(
         node.properties.flatMap((one) => {
           if (ts.isPropertyAssignment(one)) return [[one.name.getText(), lazy(one.initializer)] as const];
-          return ts.isShorthandPropertyAssignment(one) ? [[one.name.text, lazy(one.name)] as const] : [];
+          return ts.isShorthandPropertyAssignment(one) && ts.isIdentifier(one.name)
+            ? [[one.name.text, lazy(one.name)] as const]
+            : [];
         }),
       );
     if (ts.isArrowFunction(node)) return { callable: node, scope };
@@ -140,11 +142,11 @@ export class SourceValues {
   private declared(node: Declaration, scope: Scope): Value {
     if (ts.isFunctionDeclaration(node)) return { callable: node, scope };
     if (ts.isBindingElement(node)) {
-      const { parent, propertyName = node.name } = node;
+      const { parent, propertyName = node.name! } = node;
       const name = ts.isArrayBindingPattern(parent) ? parent.elements.indexOf(node) : propertyName.getText();
-      return this.part(this.declared(parent.parent, scope), name, node.name);
+      return this.part(this.declared(parent.parent as Declaration, scope), name, node.name!);
     }
-    if (ts.isParameter(node)) return scope.get(node)?.() ?? this.argumentOf(node, scope);
+    if (ts.isParameterDeclaration(node)) return scope.get(node)?.() ?? this.argumentOf(node, scope);
     const holder = node.parent.parent;
     if (ts.isForOfStatement(holder)) {
       const list = this.value(holder.expression, scope);
@@ -164,10 +166,10 @@ export class SourceValues {
   }
 
   private argumentOf(parameter: ts.ParameterDeclaration, scope: Scope): Value {
-    const callable = parameter.parent;
+    const callable = parameter.parent as Callable;
     const named = ts.isVariableDeclaration(callable.parent) ? callable.parent : callable;
     const callers = this.once(callable, () => {
-      const name = named.name?.getText();
+      const name = ts.getNameOfDeclaration(named)?.getText();
       const isCaller = ({ expression }: ts.CallExpression): boolean =>
         ts.isIdentifier(expression)
           ? expression.text === name && this.declarationOf(expression) === named

@@ -1,4 +1,5 @@
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
+import { fileOf, syntaxTrees } from '../support/compiler';
 import type { Source } from '../support/sources';
 import { calledName, nodesOf, SourceValues } from './source-values';
 
@@ -10,8 +11,8 @@ export interface Statement {
 }
 
 const touchesRows = /\b(SELECT|DELETE FROM|UPDATE [^;]+?\sSET)\b/;
-const isLiteral = (node: ts.Node): node is ts.StringLiteralLike | ts.TemplateExpression =>
-  ts.isStringLiteralLike(node) || ts.isTemplateExpression(node);
+const isLiteral = (node: ts.Node): node is ts.StringLiteralLikeNode | ts.TemplateExpression =>
+  ts.isStringLiteralLikeNode(node) || ts.isTemplateExpression(node);
 
 export interface Collected {
   readonly statements: readonly Statement[];
@@ -22,20 +23,20 @@ export interface Collected {
 }
 
 export function collectStatements(sources: readonly Source[]): Collected {
-  const files = sources
-    .filter(({ text }) => touchesRows.test(text) || /\.prepare\(|\/sqlite\/|\/steps'/.test(text))
-    .map(({ file, text }) => ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true));
+  const files = syntaxTrees(
+    sources.filter(({ text }) => touchesRows.test(text) || /\.prepare\(|\/sqlite\/|\/steps'/.test(text)),
+  );
   const values = new SourceValues(files);
   const statements = values.calls
     .filter((call) => call.arguments.length === 1 && ['prepare', 'exec'].includes(calledName(call)))
     .flatMap((call) => {
       const texts = [...values.textsOf(call.arguments[0]!)].flatMap((text) => text.split(';'));
-      const file = call.getSourceFile().fileName;
+      const file = fileOf(call.getSourceFile());
       return texts.map((text) => ({ file, sql: text.replaceAll(/\s+/g, ' ').trim() }));
     })
     .filter(({ sql }) => touchesRows.test(sql));
   const literals = files.flatMap((file) =>
-    nodesOf(file, isLiteral).map((node) => ({ node, file: file.fileName, sql: node.getText().slice(1, -1) })),
+    nodesOf(file, isLiteral).map((node) => ({ node, file: fileOf(file), sql: node.getText().slice(1, -1) })),
   );
   const schemas = literals.filter(({ sql }) => sql.trimStart().startsWith('CREATE TABLE'));
   const isMigration = (sql: string): boolean => /\b(CREATE|ALTER) TABLE\b/.test(sql);

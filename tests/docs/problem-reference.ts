@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 import { createTranslator } from 'use-intl/core';
 import { type ProblemKind, problemKindNames } from '@/lib/api/problem-kinds';
 import { problems } from '@/lib/i18n/en/problems';
@@ -8,6 +8,7 @@ import { evidence } from '@/lib/i18n/en/server/evidence';
 import { noCluster } from '@/lib/services/health/alerts/notices';
 import { alertName } from '@/lib/services/health/alerts/alertmanager-labels';
 import type { Cause } from '@/lib/services/health/diagnosis/evidence/candidates';
+import { syntaxTrees } from '../support/compiler';
 import { root } from '../support/project-files.ts';
 import { causeTitles } from './problems/cause-titles';
 import { dataAndConsoleProblems } from './problems/data-and-console';
@@ -73,12 +74,12 @@ function causesOf(kind: ProblemKind): Cause[] {
   const [file, ...names] = causeSourceOf(kind) ?? [];
   if (file === undefined) return [];
   const text = readFileSync(path.join(root, 'lib/services/health/diagnosis', file), 'utf8');
-  const declarations = ts
-    .createSourceFile(file, text, ts.ScriptTarget.Latest, true)
-    .statements.flatMap((statement): readonly ts.NamedDeclaration[] => {
+  const declarations = syntaxTrees([{ file, text }])[0]!.statements.flatMap(
+    (statement): readonly (ts.VariableDeclaration | ts.FunctionDeclaration)[] => {
       if (ts.isVariableStatement(statement)) return statement.declarationList.declarations;
       return ts.isFunctionDeclaration(statement) ? [statement] : [];
-    });
+    },
+  );
   const causes = names.flatMap((name) => {
     const found = declarations
       .filter((one) => one.name?.getText() === name)

@@ -3,7 +3,8 @@ import { builtinModules, createRequire } from 'node:module';
 import path from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { Ajv } from 'ajv';
-import ts from 'typescript';
+import { isStringLiteral } from 'typescript/ast';
+import { syntaxTrees } from '../support/compiler';
 import { sources } from '../support/sources';
 
 /** Reads an installed package without the code that packed it. */
@@ -100,10 +101,12 @@ export function namedChunks(folder: string): string[] {
 /** Includes imports of types, because a package that is loaded by name at run time appears only in those. */
 export function importedPackages(): string[] {
   const buildScripts = /^lib\/launch\/(build\.ts|keep-constants\.ts|package\/|portable\/)/;
-  return sources(/^(app|components|lib|server)\/.*\.tsx?$/)
-    .filter(({ file }) => !buildScripts.test(file))
-    .flatMap(({ text }) => ts.preProcessFile(text, true).importedFiles)
-    .flatMap(({ fileName }) => /^(?:@\w[^/]*\/)?\w[^/]*/.exec(fileName) ?? [])
+  const shipped = sources(/^(app|components|lib|server)\/.*\.tsx?$/).filter(
+    ({ file }) => !buildScripts.test(file),
+  );
+  return syntaxTrees(shipped)
+    .flatMap(({ imports }) => imports.filter(isStringLiteral))
+    .flatMap(({ text }) => /^(?:@\w[^/]*\/)?\w[^/]*/.exec(text) ?? [])
     .filter((name) => !name.startsWith('node:') && !builtinModules.includes(name));
 }
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { typeErrors } from '../support/compiler';
 import { root } from '../support/member';
 import { sources } from '../support/sources';
 
@@ -63,38 +63,19 @@ test(
     const programs = new Map(
       pages.flatMap(({ file, text }) =>
         [...text.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code], index) => [
-          path.join(root, `${path.basename(file, '.md')}-${index + 1}.ts`),
+          `${path.basename(file, '.md')}-${index + 1}.ts`,
           /(const|using) client\b/.test(code!) ? code! : given + code!,
         ]),
       ),
     );
     expect(programs.size).toBeGreaterThan(3);
-    const { options } = ts.parseJsonConfigFileContent(
-      ts.readConfigFile(path.join(root, 'tsconfig.json'), ts.sys.readFile).config,
-      ts.sys,
-      root,
-    );
-    options.paths = {
-      ...options.paths,
+    const paths = {
       'zoodeck/client': [path.join(root, 'lib/client/index.ts')],
       'zoodeck/recipes': [path.join(root, 'lib/recipes/index.ts')],
     };
-    const host = ts.createCompilerHost({ ...options, incremental: false });
-    const { getSourceFile, fileExists, readFile } = host;
-    host.fileExists = (file) => programs.has(file) || fileExists(file);
-    host.readFile = (file) => programs.get(file) ?? readFile(file);
-    host.getSourceFile = (file, language, ...rest) =>
-      programs.has(file)
-        ? ts.createSourceFile(file, programs.get(file)!, language)
-        : getSourceFile(file, language, ...rest);
-    const shapes = path.join(root, 'lib/client/node-zookeeper-client.d.ts');
-    const program = ts.createProgram([shapes, ...programs.keys()], { ...options, incremental: false }, host);
-    const faults = [...programs.keys()].flatMap((file) =>
-      ts
-        .getPreEmitDiagnostics(program, program.getSourceFile(file))
-        .map(
-          ({ messageText }) => `${path.basename(file)}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`,
-        ),
+    const files = ['lib/client/node-zookeeper-client.d.ts', ...programs.keys()];
+    const faults = [...typeErrors(files, { texts: programs, paths })].filter(
+      ([, errors]) => errors.length > 0,
     );
     expect(faults).toEqual([]);
   },

@@ -1,6 +1,7 @@
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
 import { expect, test } from 'vitest';
+import { typeErrors } from '../support/compiler';
 import { root } from '../support/project-files.ts';
 import { longTest } from '../support/wait';
 
@@ -40,33 +41,21 @@ const trials = [
   },
 ];
 
-const inProject = (file: string): string => path.join(root, file);
-
-function programWithTrials(): ts.Program {
-  const { config } = ts.readConfigFile(inProject('tsconfig.json'), ts.sys.readFile);
-  const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, root);
-  const host = ts.createCompilerHost(options);
-  host.getCurrentDirectory = () => root;
-  host.readFile = (file) => {
-    const trial = trials.find(({ list }) => inProject(list) === path.normalize(file));
-    const text = ts.sys.readFile(file);
-    if (trial === undefined) return text;
-    expect(text).toContain(trial.after);
-    // A union that the formatter has wrapped begins with a bar.
-    return text!.replace(trial.after, trial.after + trial.added).replace(/\|\s+\|/, '|');
-  };
-  return ts.createProgram(trials.flatMap(({ tables }) => tables).map(inProject), options, host);
+function withName({ list, after, added }: (typeof trials)[number]): [string, string] {
+  const text = readFileSync(path.join(root, list), 'utf8');
+  expect(text).toContain(after);
+  // A union that the formatter has wrapped begins with a bar.
+  return [list, text.replace(after, after + added).replace(/\|\s+\|/, '|')];
 }
 
 test('the type check names each table that lacks a new name', longTest, () => {
-  const program = programWithTrials();
-  const errorsIn = (file: string): string[] =>
-    program
-      .getSemanticDiagnostics(program.getSourceFile(inProject(file)))
-      .map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, ' '));
+  const errors = typeErrors(
+    trials.flatMap(({ tables }) => tables),
+    { texts: new Map(trials.map(withName)) },
+  );
   for (const { name, tables } of trials) {
     const named = [...new Set(tables)].flatMap((file) =>
-      errorsIn(file).flatMap((error) => (error.includes(`Property '${name}' is missing`) ? [file] : [])),
+      errors.get(file)!.flatMap((error) => (error.includes(`Property '${name}' is missing`) ? [file] : [])),
     );
     expect(named, name).toEqual(tables);
   }

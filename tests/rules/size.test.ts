@@ -1,6 +1,7 @@
-import ts from 'typescript';
+import * as ts from 'typescript/ast';
 import { expect, test } from 'vitest';
-import { sources, type Source } from '../support/sources';
+import { fileOf, syntaxTrees } from '../support/compiler';
+import { sources } from '../support/sources';
 import { longTest } from '../support/wait';
 
 /**
@@ -29,17 +30,16 @@ function lineCount(text: string): number {
  * The name and length of every function in a file. A test file's outermost callbacks are structure and do not count as
  * functions.
  */
-function functionsOf(source: Source): { name: string; lines: number }[] {
-  const tree = ts.createSourceFile(source.file, source.text, ts.ScriptTarget.Latest, true);
+function functionsOf(tree: ts.SourceFile): { name: string; lines: number }[] {
   const found: { name: string; lines: number }[] = [];
   const lineOf = (position: number) => tree.getLineAndCharacterOfPosition(position).line;
   const visit = (node: ts.Node) => {
-    if (ts.isFunctionLike(node) && 'body' in node && node.body !== undefined) {
-      const named = node.name ?? (ts.isVariableDeclaration(node.parent) ? node.parent.name : undefined);
+    if (ts.isFunctionLikeDeclaration(node) && node.body !== undefined) {
+      const named = ts.getNameOfDeclaration(node);
       const name = named === undefined ? `line ${lineOf(node.getStart()) + 1}` : named.getText();
       found.push({ name, lines: lineOf(node.end) - lineOf(node.getStart()) + 1 });
     }
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(tree);
   return found;
@@ -54,10 +54,14 @@ test(`no file is longer than ${fileLinesMax} lines`, () => {
 });
 
 test(`no function is longer than ${functionLinesMax} lines`, longTest, () => {
-  const long = sources(code)
+  const candidates = sources(code)
     .filter(({ file }) => /\.(ts|tsx|mjs)$/.test(file) && !/\.test\.tsx?$/.test(file))
-    .filter(({ text }) => lineCount(text) > functionLinesMax)
-    .flatMap((source) => functionsOf(source).map((one) => ({ ...one, key: `${source.file} ${one.name}` })))
+    .filter(({ text }) => lineCount(text) > functionLinesMax);
+  const functions = syntaxTrees(candidates).flatMap((tree) =>
+    functionsOf(tree).map((one) => ({ ...one, key: `${fileOf(tree)} ${one.name}` })),
+  );
+  expect(functions.length).toBeGreaterThan(candidates.length);
+  const long = functions
     .filter(({ key, lines }) => lines > (longFunctions[key]?.lines ?? functionLinesMax))
     .map(({ key, lines }) => `${key}: ${lines} lines`);
   expect(long).toEqual([]);
@@ -70,7 +74,10 @@ test('the exception lists have no obsolete entries', () => {
     ...Object.keys(longFunctions).filter((key) => {
       const [file, name] = key.split(' ');
       const source = byFile.get(file!);
-      const lines = source === undefined ? 0 : functionsOf(source).find((one) => one.name === name)?.lines;
+      const lines =
+        source === undefined
+          ? 0
+          : functionsOf(syntaxTrees([source])[0]!).find((one) => one.name === name)?.lines;
       return (lines ?? 0) <= functionLinesMax;
     }),
   ];

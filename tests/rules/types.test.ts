@@ -1,5 +1,3 @@
-import path from 'node:path';
-import ts from 'typescript';
 import { expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
 import type * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
@@ -11,8 +9,9 @@ import type { metrics } from '@/lib/i18n/en/metrics';
 import type { node } from '@/lib/i18n/en/node';
 import { nodeFault } from '@/lib/launch/node-version.mjs';
 import type * as http from '@/lib/services/http';
+import { checkedFiles } from '../support/compiler';
 import type * as host from '../support/console-host';
-import { projectFiles, root } from '../support/project-files.ts';
+import { projectFiles } from '../support/project-files.ts';
 
 // `npm run typecheck` fails if a marked line compiles. The functions around those lines are never called.
 
@@ -60,10 +59,9 @@ test('each column of Children, series and value format has an English text', () 
 test('the type checker covers the JavaScript source and the test runner', () => {
   // @ts-expect-error The JSDoc comment requires a string.
   expectTypeOf(() => nodeFault(20)).toBeFunction();
-  const { config } = ts.readConfigFile(path.join(root, 'tsconfig.json'), ts.sys.readFile);
-  const { options, fileNames } = ts.parseJsonConfigFileContent(config, ts.sys, root);
-  expect(options.checkJs).toBe(true);
+  const { files, checksJavaScript } = checkedFiles();
+  expect(checksJavaScript).toBe(true);
   const scripts = projectFiles().filter((file) => /^(?!tests\/.*\/).*\.[cm]?js$/.test(file));
   expect(scripts).toContain('lib/launch/start.mjs');
-  expect(scripts.filter((file) => !fileNames.includes(path.join(root, file)))).toEqual([]);
+  expect(scripts.filter((file) => !files.includes(file))).toEqual([]);
 });
