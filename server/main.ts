@@ -1,5 +1,5 @@
 import { isMainThread } from 'node:worker_threads';
-import { failureInjectionVariable } from '@/lib/base/injected-failures';
+import { failureInjectionVariable } from '@/lib/api/injected-failures';
 import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
 import type { ServerConfig } from '@/server/config/server-config';

@@ -14,7 +14,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { AlertsResponse } from '@/lib/api/alerts';
 import type { Silence } from '@/lib/api/problems';
 import { silenceCovers } from '@/lib/api/silences';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 
 interface SilencesTabProps {
   readonly cluster: string;

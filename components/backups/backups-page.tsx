@@ -10,7 +10,7 @@ import { lazyComponent } from '@/components/ui/lazy';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
-import { scheduleZoneOf } from '@/lib/base/backup-times';
+import { scheduleZoneOf } from '@/lib/api/backup-times';
 import { useBackups, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
 import { useCluster } from '@/lib/queries/clusters';
 import { useHomePath, usePermissions } from '@/lib/queries/permissions';

@@ -4,7 +4,7 @@ import {
   type BackupTimes,
   type HourStep,
   type Weekday,
-} from '@/lib/base/backup-times';
+} from '@/lib/api/backup-times';
 import { isZone } from '@/lib/base/format';
 import { exclusionFaultOf, type ExclusionFault } from '@/lib/api/backup-exclusions';
 import type { BackupSettings } from '@/lib/api/backups';

@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
-import { hourSteps, weekdays } from '@/lib/base/backup-times';
+import { hourSteps, weekdays } from '@/lib/api/backup-times';
 import type { ScheduleForm } from './schedule-form';
 import { useWeekdayNames } from './use-schedule-text';
 

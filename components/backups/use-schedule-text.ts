@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
-import { parseBackupTimes, weekdays, type BackupTimes, type Weekday } from '@/lib/base/backup-times';
+import { parseBackupTimes, weekdays, type BackupTimes, type Weekday } from '@/lib/api/backup-times';
 import { dayMs } from '@/lib/base/duration';
 
 /** 1 February 2026 is a Sunday. */

@@ -1,7 +1,7 @@
 import { pauseMaxMs } from '@/lib/api/change-groups';
 import type { ChangeRow } from '@/lib/api/changes';
 import { groupBy } from '@/lib/base/group-by';
-import { registeredName } from '@/lib/base/registered-name';
+import { registeredName } from '@/lib/api/applications/registered-name';
 import { urlOfName } from '@/lib/base/url-names';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { kindOfEvent, type ChangeItem } from './change-item';

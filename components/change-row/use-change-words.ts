@@ -6,7 +6,7 @@ import { useReadablePath } from '@/components/ui/readable-path';
 import { useCodeText } from '@/components/ui/use-code-text';
 import type { ChangePreview, ChangeRow } from '@/lib/api/changes';
 import { itemUnitOf } from '@/lib/api/job-kinds';
-import { registeredName, type RegisteredName } from '@/lib/base/registered-name';
+import { registeredName, type RegisteredName } from '@/lib/api/applications/registered-name';
 import { parentPath } from '@/lib/protocol/path';
 import { useClock } from './use-clock';
 import { usePreviewWords, type EffectWords } from './use-preview-words';

@@ -3,7 +3,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import type { ZnodeEvent } from '@/lib/api/live';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
-import { pathShows } from '@/lib/base/shown-path';
+import { pathShows } from '@/lib/api/shown-path';
 import { isDescendant } from '@/lib/protocol/path';
 import type { FeedRow } from '@/lib/queries/live-feed';
 

@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
-import { hasAnswer, readingEveryMs } from '@/lib/base/readings';
+import { hasAnswer, readingEveryMs } from '@/lib/api/member-facts/reading-costs';
 import { useReaders } from '@/lib/queries/readers';
 import { usePermissions } from '@/lib/queries/permissions';
 

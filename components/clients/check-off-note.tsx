@@ -5,7 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { followedLocksMax } from '@/lib/api/limits';
 import type { SessionsResponse } from '@/lib/api/sessions';
 import { inLanguage } from '@/lib/base/localized-text';
-import { refusedWords } from '@/lib/base/readings';
+import { refusedWords } from '@/lib/api/member-facts/reading-costs';
 
 interface CheckOffNoteProps {
   readonly check: keyof NonNullable<SessionsResponse['checksOff']>;

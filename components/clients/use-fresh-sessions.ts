@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
-import { ownReadBytesMax } from '@/lib/base/readings';
+import { ownReadBytesMax } from '@/lib/api/member-facts/reading-costs';
 import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
 import { useReadSessions } from '@/lib/queries/sessions';
 

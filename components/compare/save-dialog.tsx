@@ -11,7 +11,7 @@ import { Switch } from '@/components/ui/switch';
 import { useToast } from '@/components/ui/toast';
 import type { ComparisonBody } from '@/lib/api/comparisons';
 import { comparisonNameMax } from '@/lib/api/limits';
-import { scheduleZoneOf } from '@/lib/base/backup-times';
+import { scheduleZoneOf } from '@/lib/api/backup-times';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 
 export interface SaveDialogProps {

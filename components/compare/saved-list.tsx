@@ -10,7 +10,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { useToast } from '@/components/ui/toast';
 import { Time } from '@/components/ui/time';
 import type { SavedView } from '@/lib/api/saved-comparisons';
-import { parseBackupTimes } from '@/lib/base/backup-times';
+import { parseBackupTimes } from '@/lib/api/backup-times';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 import { SideName } from './side-name';
 

@@ -9,7 +9,7 @@ import { IconButton } from '@/components/ui/button';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse } from '@/lib/api/guide';
-import { isSceneId, sceneOf, type SceneId } from '@/lib/base/scenes';
+import { isSceneId, sceneOf, type SceneId } from '@/lib/api/scenes';
 import { useGuide } from '@/lib/queries/guide';
 import { setGuidePosition, type GuidePosition } from '@/lib/queries/guide-position';
 import { pagePaths } from '@/lib/queries/paths';

@@ -5,7 +5,7 @@ import { useLocale } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useMemberNames } from '@/components/ui/member-names';
 import type { SceneRun } from '@/lib/api/guide';
-import { sceneOf } from '@/lib/base/scenes';
+import { sceneOf } from '@/lib/api/scenes';
 import { fill, sceneTexts, type GuideTexts } from './texts';
 
 type StepState = 'done' | 'next' | 'later';

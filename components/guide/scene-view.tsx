@@ -8,7 +8,7 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
-import { sceneOf, type SceneId } from '@/lib/base/scenes';
+import { sceneOf, type SceneId } from '@/lib/api/scenes';
 import { usePlay } from '@/lib/queries/guide';
 import { setGuidePosition } from '@/lib/queries/guide-position';
 import { pagePaths } from '@/lib/queries/paths';

@@ -1,4 +1,4 @@
-import type { SceneId } from '@/lib/base/scenes';
+import type { SceneId } from '@/lib/api/scenes';
 import type { guide } from '@/lib/i18n/en/guide';
 import type { Translation } from '@/lib/i18n/shape';
 

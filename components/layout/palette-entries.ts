@@ -1,7 +1,7 @@
 import type { Action, ActionGroup } from '@/components/ui/actions';
 import { matchesWords } from '@/lib/base/matches-words';
 import { shortPath } from '@/lib/base/readable-names';
-import type { SavedPaths } from '@/lib/base/saved-paths';
+import type { SavedPaths } from '@/lib/queries/saved-path-lists';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { DestinationName } from './palette-destinations';
 import { isKnownEntry, type KnownEntry } from './palette-znodes';

@@ -6,7 +6,7 @@ import { cx } from '@/components/ui/cx';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { VisibleText } from '@/components/ui/visible-text';
 import { KeyHint } from '@/components/ui/values';
-import { shortKeyOf } from '@/lib/base/dubbo-keys';
+import { shortKeyOf } from '@/lib/api/applications/dubbo-keys';
 import { parentPath } from '@/lib/protocol/path';
 import { destinations } from './palette-destinations';
 import { paletteLabelOf, type PaletteEntry } from './palette-entries';

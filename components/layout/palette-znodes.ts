@@ -1,8 +1,13 @@
 import { classNameAt } from '@/lib/base/dotted-names';
-import { interfaceIn, requestIn } from '@/lib/base/dubbo-errors';
-import { isClassName, keyTextOf, providersPathOf, type ServiceRequest } from '@/lib/base/dubbo-keys';
-import { nameRanker, nameRanks } from '@/lib/base/name-matches';
-import { dubboFolders } from '@/lib/base/registry-filter';
+import { interfaceIn, requestIn } from './dubbo-errors';
+import {
+  isClassName,
+  keyTextOf,
+  providersPathOf,
+  type ServiceRequest,
+} from '@/lib/api/applications/dubbo-keys';
+import { nameRanker, nameRanks } from '@/lib/api/applications/name-matches';
+import { dubboFolders } from '@/lib/api/applications/registry-filter';
 import { percentDecoded } from '@/lib/base/url-names';
 import { ancestorPaths, joinPath, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
 import type { KnownNames } from '@/lib/queries/known-names';

@@ -20,7 +20,7 @@ import { Input } from '@/components/ui/input';
 import { takeBufferedKeys } from '@/components/ui/key-buffer';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { requestTreeFocus } from '@/components/ui/tree-focus';
-import { exactFilter } from '@/lib/base/registry-filter';
+import { exactFilter } from '@/lib/api/applications/registry-filter';
 import { useSessionNames } from '@/lib/queries/client-details';
 import { useSeesClients } from '@/lib/queries/client-names';
 import { useCluster, useSuggestedClusters } from '@/lib/queries/clusters';

@@ -10,7 +10,7 @@ import { Segmented } from '@/components/ui/segmented';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Num } from '@/components/ui/values';
 import type { RegistryListing } from '@/lib/api/lenses';
-import { registryViews } from '@/lib/base/registry-filter';
+import { registryViews } from '@/lib/api/applications/registry-filter';
 import { useRegistry } from '@/lib/queries/lenses';
 import { RegistryTable } from './registry-tables';
 import type { SystemsUrlState } from './use-systems-url-state';

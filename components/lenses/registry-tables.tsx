@@ -10,8 +10,8 @@ import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { RegistryListing } from '@/lib/api/lenses';
-import { providersPathOf } from '@/lib/base/dubbo-keys';
-import { exactFilter, type RegistryField } from '@/lib/base/registry-filter';
+import { providersPathOf } from '@/lib/api/applications/dubbo-keys';
+import { exactFilter, type RegistryField } from '@/lib/api/applications/registry-filter';
 import { pagePaths } from '@/lib/queries/paths';
 
 interface RegistryTableProps {

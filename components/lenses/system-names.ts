@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { LensView } from '@/lib/api/lenses';
 
 /** The official spellings. */

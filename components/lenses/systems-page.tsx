@@ -9,7 +9,7 @@ import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { LensView } from '@/lib/api/lenses';
 import { formatAbsolute, formatList } from '@/lib/base/format';
-import { registryFilterMax } from '@/lib/base/registry-filter';
+import { registryFilterMax } from '@/lib/api/applications/registry-filter';
 import { useLenses, useLensScan } from '@/lib/queries/lenses';
 import { usePermissions } from '@/lib/queries/permissions';
 import { FindingList } from './finding-list';

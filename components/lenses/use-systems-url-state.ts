@@ -2,7 +2,7 @@
 
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import type { LensView } from '@/lib/api/lenses';
-import { registryFilterMax, registryViews, type RegistryView } from '@/lib/base/registry-filter';
+import { registryFilterMax, registryViews, type RegistryView } from '@/lib/api/applications/registry-filter';
 import { isRegistry } from './system-names';
 
 export interface SystemsUrlState {

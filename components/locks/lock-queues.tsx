@@ -17,7 +17,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
 import type { LockEntry, LockQueue, LocksResponse } from '@/lib/api/locks';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen, useWatchesBytes } from '@/lib/queries/read-on-open';

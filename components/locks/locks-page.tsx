@@ -12,7 +12,7 @@ import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ClientsHead } from '@/lib/api/reading';
-import { refusedWords } from '@/lib/base/readings';
+import { refusedWords } from '@/lib/api/member-facts/reading-costs';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLockList, useLocks, useLockScan } from '@/lib/queries/locks';
 import { useSessions } from '@/lib/queries/sessions';

@@ -11,7 +11,7 @@ import { ErrorState } from '@/components/ui/states';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { CurrentLatency } from '@/lib/api/latency';
 import { formatDuration } from '@/lib/base/format';
-import { slowestLatency } from '@/lib/base/slowest-latency';
+import { slowestLatency } from '@/lib/api/member-facts/slowest-latency';
 import { Store } from '@/lib/base/store';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';

@@ -1,5 +1,5 @@
 import type { NodeResponse } from '@/lib/api/znodes';
-import { isProvidersOfClass } from '@/lib/base/dubbo-keys';
+import { isProvidersOfClass } from '@/lib/api/applications/dubbo-keys';
 import { isPlaceholderValue } from '@/lib/queries/folder-placeholder';
 import type { DraftPart } from '@/lib/queries/draft-store';
 import type { NodeTab } from './tab-names';

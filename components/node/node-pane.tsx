@@ -12,7 +12,7 @@ import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { serviceOfProviders } from '@/lib/base/dubbo-keys';
+import { serviceOfProviders } from '@/lib/api/applications/dubbo-keys';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { isMoving, OwnMovesContext } from '@/lib/queries/own-moves';
 import { usePointInTime } from '@/lib/queries/point-in-time';

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { useSteady } from '@/components/ui/use-steady';
-import { bookmarksMax } from '@/lib/base/saved-paths';
+import { bookmarksMax } from '@/lib/queries/saved-path-lists';
 import { noteVisit, toggleBookmark, useIsBookmarked } from '@/lib/queries/saved-paths';
 
 export interface BookmarkState {

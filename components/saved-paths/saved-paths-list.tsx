@@ -7,7 +7,7 @@ import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
 import { ReadablePath, useReadablePath } from '@/components/ui/readable-path';
 import { CompactEmptyState } from '@/components/ui/states';
-import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/saved-paths';
+import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/queries/saved-path-lists';
 import { useSavedPaths, type SavedPathsStore } from '@/lib/queries/saved-paths';
 
 export interface SavedPathsProps {

@@ -21,7 +21,7 @@ import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
-import { hasAnswer } from '@/lib/base/readings';
+import { hasAnswer } from '@/lib/api/member-facts/reading-costs';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';

@@ -21,7 +21,7 @@ import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { WatchCounts, WatchesReading } from '@/lib/api/watches';
-import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { ownReadBytesMax, watchesBytes } from '@/lib/api/member-facts/reading-costs';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';

@@ -1,5 +1,5 @@
 import type { Zippable } from 'fflate';
-import { isJunk, topFolderOf } from '@/lib/base/file-trees';
+import { isJunk, topFolderOf } from '@/lib/api/file-trees';
 
 /** The server parses a single import file. Several files, a folder or a zip become one znode per file. */
 

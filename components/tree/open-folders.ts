@@ -1,4 +1,4 @@
-import { truncateForUrl } from '@/lib/base/url-limit';
+import { truncateForUrl } from './url-limit';
 import { ancestorPaths } from '@/lib/protocol/path';
 
 /** The most open folders in the URL. Each costs a list request and a watch whenever the URL is opened. */

@@ -1,4 +1,4 @@
-import { packageShortener, type PackageShortener } from '@/lib/base/sibling-packages';
+import { packageShortener, type PackageShortener } from './sibling-packages';
 import { parentPath } from '@/lib/protocol/path';
 import { matchIn } from './tree-filter';
 import type { Folder, NodeRow, TreeRow } from './tree-model';

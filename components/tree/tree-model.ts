@@ -1,4 +1,4 @@
-import { dependsOnSiblings, neighboursOf } from '@/lib/base/neighbours';
+import { dependsOnSiblings, neighboursOf } from '@/components/ui/neighbours';
 import { ancestorPaths, isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import type { LingeringList } from '@/lib/queries/deleted-children';
 

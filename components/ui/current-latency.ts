@@ -1,7 +1,7 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { contradictsMean } from '@/lib/base/contradicted-mean';
+import { contradictsMean } from '@/lib/api/member-facts/contradicted-mean';
 
 /** Chooses the latency figures that the Overview, Members and the list of clusters show. */
 

@@ -1,8 +1,8 @@
 'use client';
 
 import { useMemo, useRef } from 'react';
-import { fitPath } from '@/lib/base/fit-path';
-import { distinctNames } from '@/lib/base/neighbours';
+import { fitPath } from './fit-path';
+import { distinctNames } from './neighbours';
 import { FittedLine } from './fitted-line';
 import { useRoom } from './use-room';
 import { isDecoded, useListed, useOtherPaths, useShownPath } from './use-shown-path';

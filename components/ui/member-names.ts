@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import { useLocale } from 'use-intl';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import { formatList } from '@/lib/base/format';
-import { withMemberNames } from '@/lib/base/member-names';
+import { withMemberNames } from '@/lib/api/member-facts/member-names';
 import { clusterQuery } from '@/lib/queries/clusters';
 
 export interface MemberStyle {

@@ -2,7 +2,7 @@
 
 import { useCallback } from 'react';
 import { clockOf } from '@/lib/base/format';
-import { distinctNames } from '@/lib/base/neighbours';
+import { distinctNames } from './neighbours';
 import { readablePath, shortenUrls, shortPath } from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { FittedPath } from './fitted-path';

@@ -6,7 +6,7 @@ import { useTranslations } from 'use-intl';
 import { CopyLine } from '@/components/ui/values';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { formatList } from '@/lib/base/format';
-import { hasAnswer } from '@/lib/base/readings';
+import { hasAnswer } from '@/lib/api/member-facts/reading-costs';
 import { useDisplay } from './display';
 import { useMemberList, useMemberNames } from './member-names';
 import { MembersLink } from './members-link';

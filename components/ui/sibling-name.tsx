@@ -2,10 +2,10 @@
 
 import { useMemo, useRef } from 'react';
 import { classNameAt } from '@/lib/base/dotted-names';
-import { fitName, type Fits } from '@/lib/base/fit-name';
+import { fitName, type Fits } from './fit-name';
 import { clockOf } from '@/lib/base/format';
 import { checksumAtEnd } from '@/lib/base/name-checksum';
-import { dependsOnSiblings, distinctNames, neighboursOf, type ShownPath } from '@/lib/base/neighbours';
+import { dependsOnSiblings, distinctNames, neighboursOf, type ShownPath } from './neighbours';
 import { readableName } from '@/lib/base/readable-names';
 import { matchedWords, rangesOf } from '@/lib/base/word-ranges';
 import { useDisplay } from './display';

@@ -1,7 +1,7 @@
 'use client';
 
 import { useLayoutEffect, useMemo, useState, type RefObject } from 'react';
-import type { Fits } from '@/lib/base/fit-name';
+import type { Fits } from './fit-name';
 import { hiddenParts, visibleName } from '@/lib/base/visible-name';
 
 let ruler: CanvasRenderingContext2D | null | undefined;

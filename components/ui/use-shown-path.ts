@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useMemo, useSyncExternalStore, type ClipboardEvent } from 'react';
 import { clockOf } from '@/lib/base/format';
-import type { ShownPath } from '@/lib/base/neighbours';
+import type { ShownPath } from './neighbours';
 import { readableName, summaryName, utcClock, type Clock } from '@/lib/base/readable-names';
 import { Store } from '@/lib/base/store';
 import { useDisplay } from './display';

@@ -17,7 +17,7 @@ import { shortcutOf } from '@/components/ui/shortcuts';
 import type { UsageMeasure } from '@/lib/api/usage';
 import { parentPath } from '@/lib/protocol/path';
 import { classNameAt } from '@/lib/base/dotted-names';
-import { fitName } from '@/lib/base/fit-name';
+import { fitName } from '@/components/ui/fit-name';
 import { neighbour, tileHeadPx, tilesOf, type Tile } from './treemap-layout';
 import type { UsageNode } from './usage-tree';
 import { useFigures } from './use-figures';

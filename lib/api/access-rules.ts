@@ -1,4 +1,4 @@
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import { allPermissions, diffAcl, withSameHashesHidden } from './acl-rules';
 import type { AclEntry, PermissionName } from './common';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { clientAddressMax, labelLengthMax, namedClientsMax } from '@/lib/base/client-limits';
+import { clientAddressMax, labelLengthMax, namedClientsMax } from './member-facts/client-limits';
 import { epochMs, hexId } from './common';
 import { lockUse } from './locks';
 import { clientsHead } from './reading';

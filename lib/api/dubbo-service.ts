@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { keyPartMax } from '@/lib/base/dubbo-keys';
-import { matchedFields, ruleKinds, verdictReasons } from '@/lib/base/dubbo-verdicts';
-import { unreadReasons } from '@/lib/base/unread-reasons';
+import { keyPartMax } from './applications/dubbo-keys';
+import { matchedFields, ruleKinds, verdictReasons } from './applications/dubbo-verdicts';
+import { unreadReasons } from './applications/unread-reasons';
 import { znodePath } from './common';
 import { instance } from './instances';
 

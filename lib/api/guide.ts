@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { sceneIds } from '@/lib/base/scenes';
+import { sceneIds } from './scenes';
 import { epochMs } from './common';
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { registryFilterMax, registryViews } from '@/lib/base/registry-filter';
-import { unreadReasons } from '@/lib/base/unread-reasons';
+import { registryFilterMax, registryViews } from './applications/registry-filter';
+import { unreadReasons } from './applications/unread-reasons';
 import { epochMs, hexId, znodePath } from './common';
 import { problem } from './problems';
 

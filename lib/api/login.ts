@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { stampStates } from '@/lib/base/account';
+import { stampStates } from './account-rules';
 
 /** POST /api/login, POST /api/logout and GET /api/me: the current user and the login methods. */
 

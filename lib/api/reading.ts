@@ -6,7 +6,7 @@ import { faultCode } from './fault-code';
  * A reading is data that is fetched from the members only on demand, because its cost grows with the number of sessions
  * or watches. All users share one cached reading for `readingEveryMs`.
  */
-export { readingEveryMs } from '@/lib/base/readings';
+export { readingEveryMs } from './member-facts/reading-costs';
 
 /** The query sent to one member, and its result. */
 export const readingSource = z.object({

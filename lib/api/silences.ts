@@ -1,4 +1,4 @@
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from './applications/systems';
 
 /** Which problems a silence covers. Browsers load this, so it has no schema. */
 

@@ -5,7 +5,7 @@ import {
   isAccountName,
   passwordLengthMax,
   passwordLengthMin,
-} from '@/lib/base/account';
+} from './account-rules';
 import { epochMs } from './common';
 
 /** Local users, who log in with a password. No response contains a password or its hash. */

@@ -1,6 +1,6 @@
 import { Cron } from 'croner';
 import { LRUCache } from 'lru-cache';
-import { cronLineOf, parseBackupTimes } from '@/lib/base/backup-times';
+import { cronLineOf, parseBackupTimes } from '@/lib/api/backup-times';
 import { entriesUpTo } from '@/lib/base/lru-limit';
 
 /** Building a calendar takes a millisecond, and every round of the scheduler needs those of all clusters. */

@@ -1,4 +1,4 @@
-import type { InjectedFailure } from '@/lib/base/injected-failures';
+import type { InjectedFailure } from '@/lib/api/injected-failures';
 
 /**
  * Lets guided scenes and rolling restarts control the members that this process started. The launcher installs it on

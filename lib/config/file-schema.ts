@@ -6,7 +6,7 @@ import { clusterColors, clusterLabels, clustersMax } from '@/lib/api/clusters';
 import { clusterId } from '@/lib/api/managed-clusters';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
-import { listedPorts, portCountFault, withPort } from '@/lib/base/member-url';
+import { listedPorts, portCountFault, withPort } from './member-url';
 import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
 import { archiveEntry } from './archive-settings';
 import { audit } from './audit-schema';

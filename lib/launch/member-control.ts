@@ -1,5 +1,5 @@
 import { memberName } from '@/lib/base/connection-string';
-import { injectedFailureMsMax, injectedFailures } from '@/lib/base/injected-failures';
+import { injectedFailureMsMax, injectedFailures } from '@/lib/api/injected-failures';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
 import type { ServerProcess } from './server-process';

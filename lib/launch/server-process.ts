@@ -12,7 +12,7 @@ import {
 import { connect } from 'node:net';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/injected-failures';
+import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/api/injected-failures';
 import { tryWrite } from '@/lib/store/sqlite/disk-failure';
 import { withPrivateFiles } from './private-data';
 

@@ -13,7 +13,7 @@ import { patroni } from './patroni';
 import { pulsar } from './pulsar';
 import { solr } from './solr';
 
-// A new lens also needs its name in lib/base/systems.ts, components/lenses/system-names.ts and docs/operate/lenses.md,
+// A new lens also needs its name in lib/api/applications/systems.ts, components/lenses/system-names.ts and docs/operate/lenses.md,
 // a rule that names its clients in registrations.ts, and a row in secret-places.ts if the system keeps credentials. For
 // the tests, add a healthy and a broken tree to tests/support/lens-trees/examples.ts (test them with `onlySeen`), each
 // reference between its znodes to tests/support/lens-trees/generated, and a large tree to

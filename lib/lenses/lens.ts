@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';

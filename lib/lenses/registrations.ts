@@ -1,5 +1,5 @@
 import type { LocalizedText } from '@/lib/base/localized-text';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { say } from './lens';
 
 /** Names the owner of an ephemeral znode from its path below an application's root. Values are never used: they may be masked. */

@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 
 /**
  * Where systems keep credentials, which are masked until a user reveals them. Every read and write of a value consults

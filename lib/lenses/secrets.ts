@@ -1,5 +1,5 @@
 import { patternMatchesPath, pathPattern } from '@/lib/access/path-pattern';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { absolutePath, joinPath, nodeName } from '@/lib/protocol/path';
 import { secretPlaces } from './secret-places';
 

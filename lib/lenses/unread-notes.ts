@@ -1,4 +1,4 @@
-import type { UnreadReason } from '@/lib/base/unread-reasons';
+import type { UnreadReason } from '@/lib/api/applications/unread-reasons';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from './lens';
 import { counted, figure, listSome, shorten, shownNames } from './phrases';

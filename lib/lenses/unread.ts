@@ -1,4 +1,4 @@
-import type { UnreadReason } from '@/lib/base/unread-reasons';
+import type { UnreadReason } from '@/lib/api/applications/unread-reasons';
 import { isWithin } from '@/lib/protocol/path';
 
 /** The znodes that a reading left out. A lens must not take them for missing, nor for healthy. */

@@ -1,4 +1,4 @@
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from './everyone';
 import { permissions, type Acl } from './data';
 
 /** What an ACL lets a client do that has no credentials. */

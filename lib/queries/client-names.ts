@@ -1,6 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ClientNamesResponse, ClientReference, KnownName } from '@/lib/api/clients';
-import { namedClientsMax } from '@/lib/base/client-limits';
+import { namedClientsMax } from '@/lib/api/member-facts/client-limits';
 import { Listeners } from '@/lib/base/store';
 import { api } from './api';
 import { useCluster } from './clusters';

@@ -1,7 +1,7 @@
 /** Recognises the value that a library leaves in a folder that it creates. */
 
 import { classNameAt } from '@/lib/base/dotted-names';
-import { dubboFolders } from '@/lib/base/registry-filter';
+import { dubboFolders } from '@/lib/api/applications/registry-filter';
 
 /** Curator and Dubbo write the client's IP address into the parents that they create. Others write a placeholder. */
 const placeholder =

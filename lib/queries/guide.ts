@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { SceneId } from '@/lib/base/scenes';
+import type { SceneId } from '@/lib/api/scenes';
 import { api, apiQuery } from './api';
 
 const playingPollMs = 500;

@@ -9,7 +9,7 @@ import {
 import type { ServiceAddress } from '@/lib/api/dubbo-service';
 import { isApiError } from '@/lib/api/errors';
 import type { LensView } from '@/lib/api/lenses';
-import type { RegistryView } from '@/lib/base/registry-filter';
+import type { RegistryView } from '@/lib/api/applications/registry-filter';
 import { api, apiQuery, invalidate } from './api';
 import { mayRetry } from './client';
 import { useRefreshEvery } from './refresh';

@@ -1,5 +1,5 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
-import type { StampState } from '@/lib/base/account';
+import type { StampState } from '@/lib/api/account-rules';
 import { api } from './api';
 
 /** The password was correct, but the browser did not send the session cookie back. */

@@ -1,4 +1,4 @@
-import { consumerFields, type ConsumerFields } from '@/lib/base/dubbo-keys';
+import { consumerFields, type ConsumerFields } from '@/lib/api/applications/dubbo-keys';
 import type { samplePath } from '@/lib/api/znodes';
 import type { MetricRange } from '@/lib/api/metrics';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';

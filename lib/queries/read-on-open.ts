@@ -1,6 +1,11 @@
 import { useEffect, useRef } from 'react';
 import { consoleTime } from '@/lib/base/console-clock';
-import { ownReadBytesMax, readingEveryMs, sessionsBytes, watchesBytes } from '@/lib/base/readings';
+import {
+  ownReadBytesMax,
+  readingEveryMs,
+  sessionsBytes,
+  watchesBytes,
+} from '@/lib/api/member-facts/reading-costs';
 import { useOverview } from './overview';
 
 /** Clocks and timers are not exact. */

@@ -1,6 +1,6 @@
 import { useMutation } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import { ownReadBytesMax } from '@/lib/base/readings';
+import { ownReadBytesMax } from '@/lib/api/member-facts/reading-costs';
 import { api } from './api';
 import { usePermissions } from './permissions';
 import { useWatchesBytes } from './read-on-open';

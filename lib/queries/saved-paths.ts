@@ -8,7 +8,7 @@ import {
   withoutBookmark,
   withRecentPath,
   type SavedPaths,
-} from '@/lib/base/saved-paths';
+} from './saved-path-lists';
 import { userStore } from './user-storage';
 
 /** The user's recent paths and bookmarks in a cluster, stored in the browser. */

@@ -1,5 +1,5 @@
-import type { StampState } from '@/lib/base/account';
-import { parseSavedPaths } from '@/lib/base/saved-paths';
+import type { StampState } from '@/lib/api/account-rules';
+import { parseSavedPaths } from './saved-path-lists';
 import {
   aliasOf,
   attempt,

@@ -1,5 +1,5 @@
 import type { Visitor } from '@/lib/api/login';
-import { stampState } from '@/lib/base/account';
+import { stampState } from '@/lib/api/account-rules';
 import { browserStore, type BrowserStore } from './browser-store';
 import { forgetAccount, stampKey } from './storage-cleanup';
 import { aliasOf, attempt, entryKey, firstUserKey, itemsOf, storedEntries } from './stored-entries';

@@ -3,7 +3,7 @@ import {
   slowDiskMs,
   type InjectedFailureMessage,
   type InjectedFailure,
-} from '@/lib/base/injected-failures';
+} from '@/lib/api/injected-failures';
 import type { Log } from '@/server/runtime/log';
 import { CuttableTransport } from '@/server/transport/cuttable-transport';
 import type { PeerTransport } from '@/server/transport/transport';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { expect, test } from 'vitest';
 import { shownLatency } from '@/components/ui/current-latency';
-import { slowestLatency } from '@/lib/base/slowest-latency';
+import { slowestLatency } from '@/lib/api/member-facts/slowest-latency';
 import { LatencyValue, unmeasuredReason } from '@/components/ui/latency-value';
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import { member } from './member-views';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { fill, loadTexts, sceneTexts, type GuideTexts } from '@/components/guide/texts';
-import { sceneIds, scenes } from '@/lib/base/scenes';
+import { sceneIds, scenes } from '@/lib/api/scenes';
 import { locales } from '@/lib/i18n/locale';
 import { pagePaths } from '@/lib/queries/paths';
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bestMatch, matcherOf } from '@/components/tree/tree-filter';
 import { longestWordOf } from '@/lib/base/matches-words';
-import { nameRanker } from '@/lib/base/name-matches';
+import { nameRanker } from '@/lib/api/applications/name-matches';
 import { utcClock } from '@/lib/base/readable-names';
 import { matchedWords, rangesOf } from '@/lib/base/word-ranges';
 import { Matcher } from '@/lib/data/parser-process/match';

@@ -11,7 +11,7 @@ import { destinations } from '@/components/layout/palette-destinations';
 import { en } from '@/lib/i18n/en';
 import { zhCN } from '@/lib/i18n/zh-CN';
 import type { ActionGroup } from '@/components/ui/actions';
-import { noSavedPaths } from '@/lib/base/saved-paths';
+import { noSavedPaths } from '@/lib/queries/saved-path-lists';
 
 const pages = [
   { page: 'overview', title: 'Overview' },

@@ -7,7 +7,7 @@ import { updatesFor, uploadWatches } from '@/components/watches/upload-watches';
 import { parseLinkedWatches } from '@/components/watches/watch-address';
 import { ApiError } from '@/lib/api/errors';
 import type { SavedWatch, WatchedChange } from '@/lib/api/saved-watches';
-import { truncateForUrl } from '@/lib/base/url-limit';
+import { truncateForUrl } from '@/components/tree/url-limit';
 import type { WatchRequests } from '@/lib/queries/saved-watches';
 import { savedWatch, storedLogText, watchedChange, watchList } from '../support/watch-samples';
 

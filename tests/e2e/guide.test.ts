@@ -1,6 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { guidePath, sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
+import { guidePath, sceneIds, sceneOf, type SceneId } from '@/lib/api/scenes';
 import { guide as texts } from '@/lib/i18n/en/guide';
 import type { ClustersResponse } from '@/lib/api/clusters';
 import type { OverviewResponse } from '@/lib/api/overview';

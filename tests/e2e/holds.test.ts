@@ -8,7 +8,7 @@ import { otherClient } from '../support/other-client';
 import { axeFaults } from './axe';
 import { election, holders, makeHolders, splitTask } from './holders';
 import { setScene, type Scene } from './scene';
-import { readingEveryMs } from '@/lib/base/readings';
+import { readingEveryMs } from '@/lib/api/member-facts/reading-costs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bookmarksMax } from '@/lib/base/saved-paths';
+import { bookmarksMax } from '@/lib/queries/saved-path-lists';
 import { axeFaultsLightAndDark } from './axe';
 import { overflowOf, pageUrl, screens } from './pages';
 import { sharedScene, type Scene } from './scene';

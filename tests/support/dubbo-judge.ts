@@ -1,5 +1,5 @@
-import { requestIn } from '@/lib/base/dubbo-errors';
-import { verdictStates, type VerdictReason } from '@/lib/base/dubbo-verdicts';
+import { requestIn } from '@/components/layout/dubbo-errors';
+import { verdictStates, type VerdictReason } from '@/lib/api/applications/dubbo-verdicts';
 import { parameterOf } from '@/lib/lenses/dubbo/entries';
 import type { Reference } from '@/lib/lenses/dubbo/matching';
 import { readService, type Service } from '@/lib/lenses/dubbo/service';

@@ -6,7 +6,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { DubboService } from '@/lib/api/dubbo-service';
 import type { Override } from '@/lib/api/instances';
-import { isProvidersOfClass, shortKeyOf } from '@/lib/base/dubbo-keys';
+import { isProvidersOfClass, shortKeyOf } from '@/lib/api/applications/dubbo-keys';
 import { CauseText, Chips, useNames } from './cause-text';
 import { headlineOf, type Headline } from './headline';
 import { LastDeparture } from './last-departure';

@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
 import { ReadablePath } from '@/components/ui/readable-path';
 import type { DubboService } from '@/lib/api/dubbo-service';
-import { keyTextOf, providersPathOf } from '@/lib/base/dubbo-keys';
+import { keyTextOf, providersPathOf } from '@/lib/api/applications/dubbo-keys';
 import { nodeName } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { Chips, code } from './cause-text';

@@ -2,7 +2,12 @@
 
 import { useEffect, useState } from 'react';
 import type { DubboService } from '@/lib/api/dubbo-service';
-import { consumerFields, keyPartMax, requestOfKey, serviceOfProviders } from '@/lib/base/dubbo-keys';
+import {
+  consumerFields,
+  keyPartMax,
+  requestOfKey,
+  serviceOfProviders,
+} from '@/lib/api/applications/dubbo-keys';
 import { useDubboService } from '@/lib/queries/lenses';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useServiceRequest } from './use-service-request';

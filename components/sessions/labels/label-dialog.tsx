@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
-import { clientAddressMax, labelLengthMax } from '@/lib/base/client-limits';
+import { clientAddressMax, labelLengthMax } from '@/lib/api/member-facts/client-limits';
 import { formatIpRange, parseIpRange } from '@/lib/base/ip-range';
 import { useClientLabels, useSetClientLabel } from '@/lib/queries/client-details';
 

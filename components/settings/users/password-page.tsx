@@ -9,7 +9,7 @@ import { Field, Input } from '@/components/ui/input';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
-import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/base/account';
+import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/api/account-rules';
 import { usePasswordChange } from '@/lib/queries/users';
 
 export function PasswordPage() {

@@ -9,7 +9,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { isApiError } from '@/lib/api/errors';
 import type { UserView } from '@/lib/api/users';
-import { accountNameMax, hasPasswordLength, isAccountName } from '@/lib/base/account';
+import { accountNameMax, hasPasswordLength, isAccountName } from '@/lib/api/account-rules';
 import { useNewUser, useUserRemoval, useUserUpdate } from '@/lib/queries/users';
 import { GroupsField, groupsIn, IssuedPasswordField } from './user-fields';
 

@@ -6,7 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { CopyButton } from '@/components/ui/values';
-import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/base/account';
+import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/api/account-rules';
 
 interface TextProps {
   readonly value: string;

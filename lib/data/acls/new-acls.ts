@@ -2,7 +2,7 @@ import { exposedPermission, inheritedAcl, isProtectedAcl, withParentAcl } from '
 import { presets, sameAcl } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import type { AclOptions } from '@/lib/api/job-requests';
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { parentPath } from '@/lib/protocol/path';
 import { aclKey, type Entries, type Family, type Relatives } from './relatives';

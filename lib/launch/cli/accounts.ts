@@ -7,7 +7,7 @@ import { accountMigrations, accountsFile, openAccounts } from '@/lib/access/acco
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { readArchiveState } from '@/lib/archive/state';
-import { accountNameMax, isAccountName } from '@/lib/base/account';
+import { accountNameMax, isAccountName } from '@/lib/api/account-rules';
 import { print, printError } from '@/lib/command/output';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/base/account';
+import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/api/account-rules';
 import { errors, printError } from '@/lib/command/output';
 import { passwordIn } from '@/lib/base/secret-text';
 import { decodeText } from '@/lib/store/files/text-file';

@@ -1,5 +1,5 @@
-import { isClassName } from '@/lib/base/dubbo-keys';
-import { dubboFolders } from '@/lib/base/registry-filter';
+import { isClassName } from '@/lib/api/applications/dubbo-keys';
+import { dubboFolders } from '@/lib/api/applications/registry-filter';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { looksLikeInstances, rootOfInstance } from '../curator/discovery';
 import { discoveryReport } from '../curator/discovery-report';

@@ -1,4 +1,4 @@
-import { registryFilterOf, type RegistryView } from '@/lib/base/registry-filter';
+import { registryFilterOf, type RegistryView } from '@/lib/api/applications/registry-filter';
 import type { Directory, InterfaceSummary, Registered } from './directory';
 
 /** Filters a registry, and groups it by application or by host. */

@@ -1,4 +1,4 @@
-import { matchedFields, type MatchedField } from '@/lib/base/dubbo-verdicts';
+import { matchedFields, type MatchedField } from '@/lib/api/applications/dubbo-verdicts';
 import { entryOf, isEnabled, parameterOf, type Entry } from './entries';
 
 /** Compares what a consumer asks for with what a provider offers, as Dubbo does. tests/lenses/long/dubbo-calls checks it. */

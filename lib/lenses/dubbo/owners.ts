@@ -1,4 +1,4 @@
-import type { VerdictReason } from '@/lib/base/dubbo-verdicts';
+import type { VerdictReason } from '@/lib/api/applications/dubbo-verdicts';
 import { dayMs } from '@/lib/base/duration';
 import { isEnabled, parameterOf, type Entry } from './entries';
 import type { Reference } from './matching';

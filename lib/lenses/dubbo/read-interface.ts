@@ -1,4 +1,4 @@
-import { verdictStates } from '@/lib/base/dubbo-verdicts';
+import { verdictStates } from '@/lib/api/applications/dubbo-verdicts';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readListing } from '../listing';

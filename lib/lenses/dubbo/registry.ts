@@ -1,4 +1,4 @@
-import { dubboFolders } from '@/lib/base/registry-filter';
+import { dubboFolders } from '@/lib/api/applications/registry-filter';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
 import { say, type Cell, type LensReader, type Report } from '../lens';

@@ -1,4 +1,4 @@
-import type { RuleKind } from '@/lib/base/dubbo-verdicts';
+import type { RuleKind } from '@/lib/api/applications/dubbo-verdicts';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { defaultRootOf } from './applications';

@@ -1,5 +1,5 @@
-import { isClassName } from '@/lib/base/dubbo-keys';
-import { verdictStates } from '@/lib/base/dubbo-verdicts';
+import { isClassName } from '@/lib/api/applications/dubbo-keys';
+import { verdictStates } from '@/lib/api/applications/dubbo-verdicts';
 import { joinPath } from '@/lib/protocol/path';
 import type { LensReader } from '../lens';
 import { readEach } from '../lists';

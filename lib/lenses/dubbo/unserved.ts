@@ -1,4 +1,4 @@
-import type { VerdictReason } from '@/lib/base/dubbo-verdicts';
+import type { VerdictReason } from '@/lib/api/applications/dubbo-verdicts';
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LocalizedText } from '../lens';
 import { counted, figure, listSome, shorten } from '../phrases';

@@ -1,4 +1,4 @@
-import { matchedFields, type MatchedField, type VerdictReason } from '@/lib/base/dubbo-verdicts';
+import { matchedFields, type MatchedField, type VerdictReason } from '@/lib/api/applications/dubbo-verdicts';
 import { nodeName } from '@/lib/protocol/path';
 import type { Entry } from './entries';
 import { hostAndPortOf } from './instance';

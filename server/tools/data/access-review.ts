@@ -2,7 +2,7 @@ import { exposedPermission } from '@/lib/api/access-rules';
 import { AccessTally } from '@/lib/api/access-tally';
 import type { AccessRow } from '@/lib/api/acl-change';
 import type { AclEntry } from '@/lib/api/common';
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import type { TargetParent } from '@/lib/data/acls/new-acls';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';

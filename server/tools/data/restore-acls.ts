@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { isProtectedAcl } from '@/lib/api/access-rules';
 import type { AclOptions } from '@/lib/api/job-requests';
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import { isSameAcl, isWholeAcl, unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
 import { Relatives, type Entries } from '@/lib/data/acls/relatives';
 import type { BackupHead, BackupNode } from '@/lib/data/backup/format';

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { Planted, Tree } from '../../support/lens-tree';
 import { replicaOf, tableOf } from '../../support/lens-trees/clickhouse';
 import { exampleTree } from '../../support/lens-trees/examples';

@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { networkInterfaces } from 'node:os';
 import path from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { runToEnd, startChild, type Child } from '../../support/child';
 import { MixedEnsemble } from '../../support/ensemble-members';

@@ -1,7 +1,7 @@
 import { BlockList } from 'node:net';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clientHost } from '@/lib/base/client-host';
+import { clientHost } from '@/lib/api/member-facts/client-host';
 import { formatIpRange, narrowestMatch, parseIp, parseIpRange } from '@/lib/base/ip-range';
 
 /** Few distinct groups make overlapping ranges and runs of zeros likely. */

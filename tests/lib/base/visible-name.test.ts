@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { distinctNames } from '@/lib/base/neighbours';
+import { distinctNames } from '@/components/ui/neighbours';
 import { summaryName } from '@/lib/base/readable-names';
 import { confirms, nameToType } from '@/lib/base/typed-name';
 import { visibleName } from '@/lib/base/visible-name';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { backupTimesText, cronLineOf, parseBackupTimes, type BackupTimes } from '@/lib/base/backup-times';
+import { backupTimesText, cronLineOf, parseBackupTimes, type BackupTimes } from '@/lib/api/backup-times';
 import { BackupCalendar, systemTimeZone } from '@/lib/config/backup-calendar';
 import { Random } from '../../sim/random';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { requestIn } from '@/lib/base/dubbo-errors';
+import { requestIn } from '@/components/layout/dubbo-errors';
 import { disagreements } from '../../support/dubbo-judge';
 import { recordedCalls } from '../../support/lens-trees/dubbo-calls';
 

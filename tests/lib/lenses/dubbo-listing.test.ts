@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { exactFilter, type RegistryView } from '@/lib/base/registry-filter';
+import { exactFilter, type RegistryView } from '@/lib/api/applications/registry-filter';
 import { dubbo } from '@/lib/lenses/dubbo';
 import type { Directory } from '@/lib/lenses/dubbo/directory';
 import { listedMax, listRegistry } from '@/lib/lenses/dubbo/listing';

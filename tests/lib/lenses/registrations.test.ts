@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { registrationAt } from '@/lib/lenses/registrations';
 
 const url = encodeURIComponent('dubbo://10.0.0.1:20880/com.shop.Stock?application=stock&token=secret');

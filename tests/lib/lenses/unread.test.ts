@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { systems, type System } from '@/lib/base/systems';
+import { systems, type System } from '@/lib/api/applications/systems';
 import { lenses } from '@/lib/lenses/all';
 import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
 import { readReport, type ReadReport } from '@/lib/lenses/read-report';

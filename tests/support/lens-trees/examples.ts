@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { recordedTree, type Health } from './recorded';
 
 export interface Example {

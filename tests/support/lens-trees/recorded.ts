@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { Planted, Tree } from '../lens-tree';
 
 // Trees that the real systems wrote. `RECORD_TREES=1 npm run test:all -- lenses` writes them again.

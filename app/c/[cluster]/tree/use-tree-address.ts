@@ -6,7 +6,7 @@ import { useServiceRequest } from '@/components/node/service/use-service-request
 import { nodeTabs } from '@/components/node/tab-names';
 import { useSteady } from '@/components/ui/use-steady';
 import type { ZnodeCommands } from '@/components/ui/znode-commands';
-import { isProvidersOfClass } from '@/lib/base/dubbo-keys';
+import { isProvidersOfClass } from '@/lib/api/applications/dubbo-keys';
 
 const replace = { history: 'replace', throttleMs: 200 } as const;
 

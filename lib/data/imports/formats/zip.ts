@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
-import { isJunk, ownValueName, topFolderOf } from '@/lib/base/file-trees';
+import { isJunk, ownValueName, topFolderOf } from '@/lib/api/file-trees';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 import { manifestName, parseManifest, znodeOfFile } from '../zip-export/manifest';
 

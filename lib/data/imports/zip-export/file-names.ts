@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { isJunk, ownValueName } from '@/lib/base/file-trees';
+import { isJunk, ownValueName } from '@/lib/api/file-trees';
 import { nodeName, parentPath } from '@/lib/protocol/path';
 import { manifestName } from './manifest';
 

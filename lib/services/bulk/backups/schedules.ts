@@ -3,7 +3,7 @@ import path from 'node:path';
 import { exclusionFaultOf, exclusionFaultText } from '@/lib/api/backup-exclusions';
 import type { BackupSettings } from '@/lib/api/backups';
 import { ApiError } from '@/lib/api/errors';
-import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
+import { backupTimesText, parseBackupTimes } from '@/lib/api/backup-times';
 import { unusableData } from '@/lib/base/stored-json';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';

@@ -4,7 +4,7 @@ import { ZipFile } from 'yazl';
 import { ApiError } from '@/lib/api/errors';
 import { jobNodesMax } from '@/lib/api/jobs';
 import type { LeftOutZnode } from '@/lib/api/transfer';
-import { ownValueName } from '@/lib/base/file-trees';
+import { ownValueName } from '@/lib/api/file-trees';
 import { isReadAsWritten } from '@/lib/data/imports/formats/zip';
 import { FileNames } from '@/lib/data/imports/zip-export/file-names';
 import { manifestName, manifestText } from '@/lib/data/imports/zip-export/manifest';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { memberName, type Member } from '@/lib/base/connection-string';
-import { memberUrlOf } from '@/lib/base/member-url';
+import { memberUrlOf } from '@/lib/config/member-url';
 import type { Dialer } from '@/lib/client/dialer';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { CurrentLatency, MemberLatency } from '@/lib/api/latency';
-import { slowestLatency } from '@/lib/base/slowest-latency';
+import { slowestLatency } from '@/lib/api/member-facts/slowest-latency';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { probeModeOf } from '@/lib/config/probe-mode';

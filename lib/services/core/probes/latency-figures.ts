@@ -1,6 +1,6 @@
 import type { CurrentLatency, LatencyFigure } from '@/lib/api/latency';
 import { spans } from '@/lib/api/measures';
-import { contradictsMean } from '@/lib/base/contradicted-mean';
+import { contradictsMean } from '@/lib/api/member-facts/contradicted-mean';
 import { isSwitchBetween, type ProbeReading } from './reading';
 import type { Measurement, ProbeKind } from '../latency/measurements';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName, type Member } from '@/lib/base/connection-string';
-import { memberUrlOf } from '@/lib/base/member-url';
+import { memberUrlOf } from '@/lib/config/member-url';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';

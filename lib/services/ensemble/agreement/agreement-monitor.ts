@@ -1,7 +1,7 @@
 import 'server-only';
 import type { AgreementView } from '@/lib/api/members';
 import { memberName, type Member } from '@/lib/base/connection-string';
-import { memberUrlOf } from '@/lib/base/member-url';
+import { memberUrlOf } from '@/lib/config/member-url';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -3,7 +3,7 @@ import { fullAccess } from '@/lib/access/roles';
 import pMap from 'p-map';
 import { followedLocksMax } from '@/lib/api/limits';
 import type { LocalizedText } from '@/lib/base/localized-text';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';

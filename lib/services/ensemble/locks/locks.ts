@@ -2,7 +2,7 @@ import 'server-only';
 import pMap from 'p-map';
 import { ApiError } from '@/lib/api/errors';
 import { lockChildrenMax, lockEntriesMax, type LockQueue, type LocksResponse } from '@/lib/api/locks';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { LockOwner, DeadlockCycle } from '@/lib/api/locks';
 import { isSilent, type JoinedSession } from '@/lib/services/core/command-output/join';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import type { WaitStep } from './model/deadlocks';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { SessionReading } from '../sessions/session-reading';

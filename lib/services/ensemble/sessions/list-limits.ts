@@ -3,7 +3,12 @@ import type { ReadingSource } from '@/lib/api/reading';
 import { hourMs } from '@/lib/base/duration';
 import { formatBytes } from '@/lib/base/format';
 import type { LocalizedText } from '@/lib/base/localized-text';
-import { connectionsBytes, ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
+import {
+  connectionsBytes,
+  ownReadBytesMax,
+  sessionsBytes,
+  watchesBytes,
+} from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';

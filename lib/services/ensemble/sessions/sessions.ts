@@ -8,7 +8,7 @@ import {
   type SessionsResponse,
   type TruncatedPaths,
 } from '@/lib/api/sessions';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { hostOf } from '@/lib/services/core/command-output/connections';

@@ -2,7 +2,7 @@ import 'server-only';
 import { z } from 'zod';
 import type { LockEntry } from '@/lib/api/locks';
 import type { SessionsReading } from '@/lib/api/sessions';
-import { ownReadBytesMax, sessionsBytes } from '@/lib/base/readings';
+import { ownReadBytesMax, sessionsBytes } from '@/lib/api/member-facts/reading-costs';
 import { hideSecrets } from '@/lib/base/secrets/hide';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
-import { sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
+import { sceneIds, sceneOf, type SceneId } from '@/lib/api/scenes';
 import { bundledControl, type BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';

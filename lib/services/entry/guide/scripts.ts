@@ -1,5 +1,5 @@
 import 'server-only';
-import type { SceneId } from '@/lib/base/scenes';
+import type { SceneId } from '@/lib/api/scenes';
 import { ensembleScripts } from './ensemble-scripts';
 import { sampleClientScripts } from './sample-client-scripts';
 import type { Script } from './stage';

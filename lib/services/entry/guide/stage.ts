@@ -1,8 +1,8 @@
 import 'server-only';
 import type { SceneEvent } from '@/lib/api/guide';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
-import type { SceneEventOf, SceneId } from '@/lib/base/scenes';
-import type { InjectedFailure } from '@/lib/base/injected-failures';
+import type { SceneEventOf, SceneId } from '@/lib/api/scenes';
+import type { InjectedFailure } from '@/lib/api/injected-failures';
 import type { BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -1,5 +1,5 @@
 import 'server-only';
-import { guidePath } from '@/lib/base/scenes';
+import { guidePath } from '@/lib/api/scenes';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { permissions } from '@/lib/protocol/data';

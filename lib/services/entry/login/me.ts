@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Me, Visitor } from '@/lib/api/login';
-import { addedOfStamp, stampOf, stampState, type StampState } from '@/lib/base/account';
+import { addedOfStamp, stampOf, stampState, type StampState } from '@/lib/api/account-rules';
 import { isLoopback } from '@/lib/base/loopback';
 import { consoleHost } from '@/lib/config/host';
 import { manageBlock } from '@/lib/config/manage';

@@ -10,7 +10,7 @@ import type {
   ManagedClustersResponse,
 } from '@/lib/api/managed-clusters';
 import { formatConnectionString } from '@/lib/base/connection-string';
-import { portCountFault } from '@/lib/base/member-url';
+import { portCountFault } from '@/lib/config/member-url';
 import { bundledSwitch } from '@/lib/config/bundled-switch';
 import { consoleHost } from '@/lib/config/host';
 import { bundledClusterId, connectedClusterId, connectionOf } from '@/lib/config/resolve';

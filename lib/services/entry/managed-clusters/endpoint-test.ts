@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Member } from '@/lib/base/connection-string';
-import { memberUrlOf } from '@/lib/base/member-url';
+import { memberUrlOf } from '@/lib/config/member-url';
 import { localize } from '@/lib/i18n/localize';
 import { unprovenMonitor } from '@/lib/services/core/probes/admin-server';
 import { srvrReader } from '@/lib/services/core/probes/ask-srvr';

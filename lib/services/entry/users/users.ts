@@ -2,7 +2,7 @@ import 'server-only';
 import { isAssignedTo, roleSubjectsOf, type Role } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { NewUserRequest, UsersResponse, UserUpdateRequest } from '@/lib/api/users';
-import { accountNameMax } from '@/lib/base/account';
+import { accountNameMax } from '@/lib/api/account-rules';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { currentActor } from '@/lib/services/core/access/actor';

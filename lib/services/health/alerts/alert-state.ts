@@ -1,6 +1,6 @@
 import { isOutageKind, problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Unchecked } from '@/lib/api/problems';
-import { uncheckedMs } from '@/lib/base/unchecked';
+import { uncheckedMs } from '@/lib/services/health/lenses/unchecked-time';
 import { downDegree, type Absence, type Condition, type Sent } from './notices';
 
 /** The state of one alert at one receiver, and how a round changes it. Pure. */

@@ -1,6 +1,6 @@
 import { silenceSubject } from '@/lib/api/problem-kinds';
 import { hideSecretsInData } from '@/lib/base/secrets/hide';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noCluster, type Condition } from './notices';
 import type { ClusterSilence } from './silences';

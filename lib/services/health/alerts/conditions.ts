@@ -3,7 +3,7 @@ import type { Viewer } from '@/lib/access/viewer';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
-import { isSystem, type System } from '@/lib/base/systems';
+import { isSystem, type System } from '@/lib/api/applications/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { backgroundProblemsOf } from '../diagnosis/background';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { isOutageKind } from '@/lib/api/problem-kinds';
 import type { LocalizedText } from '@/lib/base/localized-text';
-import { uncheckedMs } from '@/lib/base/unchecked';
+import { uncheckedMs } from '@/lib/services/health/lenses/unchecked-time';
 import {
   compareGravity,
   hasExpired,

@@ -2,7 +2,7 @@ import { remainingCauses } from '@/lib/api/causes';
 import type { Problem, Unchecked } from '@/lib/api/problems';
 import { originSentences, problemFigures } from '@/lib/api/problem-figures';
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
-import { withMemberNames } from '@/lib/base/member-names';
+import { withMemberNames } from '@/lib/api/member-facts/member-names';
 import { hideSecretsInData } from '@/lib/base/secrets/hide';
 import { visibleName } from '@/lib/base/visible-name';
 import { problems } from '@/lib/i18n/en/problems';

@@ -1,4 +1,4 @@
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { compareGravity, endsAfterMs, type AlertState } from './alert-state';
 import type { Absence, Condition } from './notices';
 

@@ -2,7 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { isConsoleKind, silenceSubject } from '@/lib/api/problem-kinds';
 import type { Silence } from '@/lib/api/problems';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';

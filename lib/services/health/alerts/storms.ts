@@ -1,4 +1,4 @@
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { endsAfterMs, firesAfterMs, isCritical } from './alert-state';
 import { keyOf, type Condition, type Notice, type SentAlert } from './notices';
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { clientRowsMax, type ClientQuery, type ClientResponse, type ClientSession } from '@/lib/api/clients';
 import { ApiError } from '@/lib/api/errors';
-import { clientHost } from '@/lib/base/client-host';
+import { clientHost } from '@/lib/api/member-facts/client-host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { formatSessionId } from '@/lib/protocol/session-id';

@@ -7,7 +7,7 @@ import type {
   SessionNamesResponse,
 } from '@/lib/api/clients';
 import { sessionsShownMax } from '@/lib/api/sessions';
-import { clientHost } from '@/lib/base/client-host';
+import { clientHost } from '@/lib/api/member-facts/client-host';
 import { expandedIp, formatIpRange, parseIp } from '@/lib/base/ip-range';
 import { inLanguage } from '@/lib/base/localized-text';
 import { consoleHost } from '@/lib/config/host';

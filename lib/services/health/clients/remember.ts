@@ -1,8 +1,8 @@
 import 'server-only';
-import { clientHost } from '@/lib/base/client-host';
+import { clientHost } from '@/lib/api/member-facts/client-host';
 import { dayMs } from '@/lib/base/duration';
-import { readingEveryMs } from '@/lib/base/readings';
-import type { System } from '@/lib/base/systems';
+import { readingEveryMs } from '@/lib/api/member-facts/reading-costs';
+import type { System } from '@/lib/api/applications/systems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';

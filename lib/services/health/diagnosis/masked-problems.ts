@@ -2,7 +2,7 @@ import 'server-only';
 import { mayMatchDescendant } from '@/lib/access/path-pattern';
 import { appliesToCluster, appliesToZnode } from '@/lib/access/roles';
 import type { Problem } from '@/lib/api/problems';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { visibleName } from '@/lib/base/visible-name';
 import { consoleHost } from '@/lib/config/host';
 import { localize } from '@/lib/i18n/localize';

@@ -1,7 +1,7 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { Problem } from '@/lib/api/problems';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { localize } from '@/lib/i18n/localize';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { reasoningWithin } from './evidence/evidence';

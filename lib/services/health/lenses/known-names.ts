@@ -1,9 +1,9 @@
 import 'server-only';
 import { visibilityOf } from '@/lib/access/visibility';
 import type { KnownNamesResponse } from '@/lib/api/known-names';
-import { isUrlName } from '@/lib/base/name-matches';
-import { dubboFolders } from '@/lib/base/registry-filter';
-import type { System } from '@/lib/base/systems';
+import { isUrlName } from '@/lib/api/applications/name-matches';
+import { dubboFolders } from '@/lib/api/applications/registry-filter';
+import type { System } from '@/lib/api/applications/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { distinct } from '@/lib/lenses/dubbo/listing';
 import type { Report } from '@/lib/lenses/lens';

@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { lenses } from '@/lib/lenses/all';
 import { findRoots, type LensRoot } from '@/lib/lenses/find-roots';
 import { NewRootFinder } from '@/lib/lenses/new-roots';

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { LocalizedText } from '@/lib/base/localized-text';
-import { mayWarn } from '@/lib/base/readings';
+import { mayWarn } from '@/lib/api/member-facts/reading-costs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { asPurpose } from '@/lib/services/core/meter/meter';

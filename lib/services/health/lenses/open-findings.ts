@@ -1,4 +1,4 @@
-import { uncheckedMs } from '@/lib/base/unchecked';
+import { uncheckedMs } from './unchecked-time';
 import { localize } from '@/lib/i18n/localize';
 import type { Finding, LocalizedText } from '@/lib/lenses/lens';
 import type { ReadReport } from '@/lib/lenses/read-report';

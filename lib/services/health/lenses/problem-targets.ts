@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { defaultRootOf, servicesOf } from '@/lib/lenses/dubbo/applications';
 import type { Subject } from '@/lib/lenses/lens';
 

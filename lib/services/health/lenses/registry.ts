@@ -2,7 +2,7 @@ import 'server-only';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { RegistryListing } from '@/lib/api/lenses';
-import type { RegistryView } from '@/lib/base/registry-filter';
+import type { RegistryView } from '@/lib/api/applications/registry-filter';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Directory } from '@/lib/lenses/dubbo/directory';
 import { listRegistry } from '@/lib/lenses/dubbo/listing';

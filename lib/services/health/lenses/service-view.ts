@@ -1,5 +1,5 @@
 import type { DubboService, ServiceDemand, ServiceVerdict } from '@/lib/api/dubbo-service';
-import { verdictStates } from '@/lib/base/dubbo-verdicts';
+import { verdictStates } from '@/lib/api/applications/dubbo-verdicts';
 import { defaultRootOf } from '@/lib/lenses/dubbo/applications';
 import { parameterOf } from '@/lib/lenses/dubbo/entries';
 import type { Reference } from '@/lib/lenses/dubbo/matching';

@@ -2,7 +2,7 @@ import 'server-only';
 import { visibilityOf } from '@/lib/access/visibility';
 import type { ServiceQuery, ServiceResponse } from '@/lib/api/dubbo-service';
 import { ApiError } from '@/lib/api/errors';
-import { requestOfKey, serviceOfProviders } from '@/lib/base/dubbo-keys';
+import { requestOfKey, serviceOfProviders } from '@/lib/api/applications/dubbo-keys';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Reference } from '@/lib/lenses/dubbo/matching';
 import { readService } from '@/lib/lenses/dubbo/service';

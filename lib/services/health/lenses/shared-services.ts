@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import { interfacesByApplication } from '@/lib/lenses/dubbo/owners';
 import { joinPath } from '@/lib/protocol/path';
 import { placeOf } from './problem-targets';

@@ -1,4 +1,4 @@
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { Command } from '@/lib/lenses/command';
 import type { Disclosure, LocalizedText } from '@/lib/lenses/lens';
 import type { SeenFinding } from './open-findings';

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Problem } from '@/lib/api/problems';
-import type { System } from '@/lib/base/systems';
+import type { System } from '@/lib/api/applications/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { decoded } from '@/lib/lenses/dubbo/entries';

@@ -1,4 +1,4 @@
-import { clientHost } from '@/lib/base/client-host';
+import { clientHost } from '@/lib/api/member-facts/client-host';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { ConnectionFacts } from '@/lib/services/core/command-output/connections';
 import type { NamespaceCounts } from '@/lib/services/core/command-output/namespace-reads';

@@ -2,7 +2,7 @@ import 'server-only';
 import type { LoadGapReason } from '@/lib/api/load';
 import type { ReadingSource } from '@/lib/api/reading';
 import { minuteMs } from '@/lib/base/duration';
-import { connectionsBytes, ownReadBytesMax } from '@/lib/base/readings';
+import { connectionsBytes, ownReadBytesMax } from '@/lib/api/member-facts/reading-costs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';

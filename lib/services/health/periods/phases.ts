@@ -1,6 +1,6 @@
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 
 /**
  * A problem of one kind and member can change what it says: a lock is released and another is stuck, or an election

@@ -1,5 +1,5 @@
 import 'server-only';
-import { shortMemberNames } from '@/lib/base/member-names';
+import { shortMemberNames } from '@/lib/api/member-facts/member-names';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { recoveryMonitor } from './recovery-monitor';

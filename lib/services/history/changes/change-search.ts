@@ -4,7 +4,7 @@ import type { ChangeRow, ChangesResponse, NodeImage } from '@/lib/api/changes';
 import { minuteMs, secondMs } from '@/lib/base/duration';
 import { changeText } from '@/lib/base/marked-change';
 import { hideSecrets, hideSecretsInData } from '@/lib/base/secrets/hide';
-import { pathShows } from '@/lib/base/shown-path';
+import { pathShows } from '@/lib/api/shown-path';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { firstIdAt, timeOfId } from '@/lib/data/history/change-ids';

@@ -7,7 +7,7 @@ import {
   readerStates,
 } from '@/lib/api/readers';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -1,7 +1,7 @@
 import 'server-only';
 import { dayMs } from '@/lib/base/duration';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { connectionsBytes } from '@/lib/base/readings';
+import { connectionsBytes } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';

@@ -5,7 +5,7 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { AclOptions } from '@/lib/api/job-requests';
 import type { JobView } from '@/lib/api/jobs';
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import { AclQuestion, aclQuestionText, shownAcl } from '@/lib/data/acls/acl-question';
 import {
   isSameAcl,

@@ -2,7 +2,7 @@ import type { AclChangeFacts, AclIdentity } from '@/lib/api/acl-change';
 import { identityText } from '@/lib/api/acl-findings';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 import { jobListedMax, type JobRequestOf } from '@/lib/api/jobs';
-import { admitsEveryone } from '@/lib/base/everyone';
+import { admitsEveryone } from '@/lib/protocol/everyone';
 import { aclOf } from '@/lib/protocol/acl';
 import { permissions as bits } from '@/lib/protocol/data';
 import { everyonesPermissions } from '@/lib/protocol/open-access';

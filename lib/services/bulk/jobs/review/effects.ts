@@ -2,7 +2,7 @@ import 'server-only';
 import type { AclChangeFacts } from '@/lib/api/acl-change';
 import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
-import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';

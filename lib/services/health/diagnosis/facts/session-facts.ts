@@ -1,7 +1,12 @@
 import 'server-only';
 import { memberName } from '@/lib/base/connection-string';
 import { minuteMs } from '@/lib/base/duration';
-import { connectionsBytes, ownReadBytesMax, readingEveryMs, sessionsBytes } from '@/lib/base/readings';
+import {
+  connectionsBytes,
+  ownReadBytesMax,
+  readingEveryMs,
+  sessionsBytes,
+} from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -1,5 +1,5 @@
 import type { NamespaceReads } from '@/lib/services/core/command-output/namespace-reads';
-import { ownReadBytesMax } from '@/lib/base/readings';
+import { ownReadBytesMax } from '@/lib/api/member-facts/reading-costs';
 import { joinPath } from '@/lib/protocol/path';
 import type { GrowthTreeReader } from './tree-growth';
 

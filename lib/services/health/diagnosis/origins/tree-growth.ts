@@ -1,4 +1,4 @@
-import { ownReadBytesMax } from '@/lib/base/readings';
+import { ownReadBytesMax } from '@/lib/api/member-facts/reading-costs';
 import { joinPath } from '@/lib/protocol/path';
 
 /**

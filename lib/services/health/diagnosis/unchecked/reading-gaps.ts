@@ -1,5 +1,5 @@
 import 'server-only';
-import { isSystem } from '@/lib/base/systems';
+import { isSystem } from '@/lib/api/applications/systems';
 import { followLock, whyLocksUnchecked } from '@/lib/services/ensemble/locks/lock-monitor';
 import { whySystemUnchecked } from '../../lenses/system-gap';
 import { whyQueueUnchecked } from '../facts/queue-monitor';

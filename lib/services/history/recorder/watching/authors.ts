@@ -1,5 +1,5 @@
 import 'server-only';
-import { connectionsBytes } from '@/lib/base/readings';
+import { connectionsBytes } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseSessionId } from '@/lib/protocol/session-id';

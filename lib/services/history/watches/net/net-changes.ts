@@ -1,4 +1,4 @@
-import { registeredName } from '@/lib/base/registered-name';
+import { registeredName } from '@/lib/api/applications/registered-name';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';

@@ -1,5 +1,5 @@
 import type { ApplicationDifference } from '@/lib/api/watch-differences';
-import { registeredName } from '@/lib/base/registered-name';
+import { registeredName } from '@/lib/api/applications/registered-name';
 import { urlOfName } from '@/lib/base/url-names';
 import { dubboInstanceOf } from '@/lib/lenses/dubbo/instance';
 import { instanceOfValue } from '@/lib/lenses/value-instance';

@@ -2,7 +2,7 @@ import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import type { DifferenceGroup } from '@/lib/api/watch-differences';
 import type { WatchFilter } from '@/lib/api/watch-modes';
-import { registeredName } from '@/lib/base/registered-name';
+import { registeredName } from '@/lib/api/applications/registered-name';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isDescendant, parentPath } from '@/lib/protocol/path';

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { memberUrlOf } from '@/lib/base/member-url';
+import { memberUrlOf } from '@/lib/config/member-url';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { adminReply, adminTarget } from '@/lib/services/core/probes/admin-server';
 import { EndpointProof } from '@/lib/services/core/probes/endpoint-proof';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { systems } from '@/lib/base/systems';
+import { systems } from '@/lib/api/applications/systems';
 import { subjectAt, targetOf } from '@/lib/services/health/lenses/problem-targets';
 import { consumerOf, interfaceOf, merged, registryOf } from './registry';
 import { Rounds } from './rounds';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { uncheckedMs } from '@/lib/base/unchecked';
+import { uncheckedMs } from '@/lib/services/health/lenses/unchecked-time';
 import { whySkippedIn } from '@/lib/lenses/skipped-checks';
 import type { Tree } from '../../../../support/lens-tree';
 import { replicaOf, mutation, tableOf } from '../../../../support/lens-trees/clickhouse';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readersResponse } from '@/lib/api/readers';
 import type { ReadingSource } from '@/lib/api/reading';
-import { readingEveryMs } from '@/lib/base/readings';
+import { readingEveryMs } from '@/lib/api/member-facts/reading-costs';
 import { readReaders } from '@/lib/services/history/recorder/readers';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';

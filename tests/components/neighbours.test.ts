@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { distinctNames, neighboursOf, type ShownPath } from '@/lib/base/neighbours';
+import { distinctNames, neighboursOf, type ShownPath } from '@/components/ui/neighbours';
 import { summaryName } from '@/lib/base/readable-names';
 
 function shownOf(path: string): ShownPath {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mayWarn, ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/readings';
+import { mayWarn, ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/api/member-facts/reading-costs';
 
 const member = (connections: number | null, ephemerals: number | null = 0) => ({ connections, ephemerals });
 

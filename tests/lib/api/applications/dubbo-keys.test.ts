@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { interfaceIn, requestIn } from '@/lib/base/dubbo-errors';
-import { keyTextOf, providersPathOf, serviceOfProviders } from '@/lib/base/dubbo-keys';
+import { interfaceIn, requestIn } from '@/components/layout/dubbo-errors';
+import { keyTextOf, providersPathOf, serviceOfProviders } from '@/lib/api/applications/dubbo-keys';
 
 // tests/lib/lenses/dubbo-calls has the messages of real consumers.
 

@@ -1,5 +1,5 @@
-import { wordsOf } from './matches-words';
-import { readableName } from './readable-names';
+import { wordsOf } from '@/lib/base/matches-words';
+import { readableName } from '@/lib/base/readable-names';
 import { wholeHostOf } from './registry-filter';
 
 /** Ranks names by how well they match a typed text. */

@@ -1,4 +1,4 @@
-import { percentDecoded, urlOfName, urlSummary } from './url-names';
+import { percentDecoded, urlOfName, urlSummary } from '@/lib/base/url-names';
 
 /** Recognizes the znodes with which an instance of a service announces itself. Only the path is used: values may be masked. */
 

@@ -1,4 +1,4 @@
-import { memberName, type Member } from './connection-string';
+import { memberName, type Member } from '@/lib/base/connection-string';
 
 /**
  * Derives the members' short names. No two addresses get the same name, and no name depends on a member's position.

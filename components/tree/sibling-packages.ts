@@ -1,9 +1,9 @@
 /** Shortens each package of a folder's classes once for all of them, so that the class names line up. Pure. */
 
-import { dottedOf, packageForms, type DottedName } from './dotted-names';
-import { groupBy } from './group-by';
-import { wordsOf } from './matches-words';
-import { rangesOf } from './word-ranges';
+import { dottedOf, packageForms, type DottedName } from '@/lib/base/dotted-names';
+import { groupBy } from '@/lib/base/group-by';
+import { wordsOf } from '@/lib/base/matches-words';
+import { rangesOf } from '@/lib/base/word-ranges';
 
 interface SiblingClass extends DottedName {
   /** The package, with its last dot. */

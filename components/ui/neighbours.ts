@@ -1,8 +1,8 @@
 /** Decides which names a name must differ from, and separates those that decoding has made equal. Pure. */
 
-import { groupBy } from './group-by';
-import { checksumOf } from './name-checksum';
-import { readableName } from './readable-names';
+import { groupBy } from '@/lib/base/group-by';
+import { checksumOf } from '@/lib/base/name-checksum';
+import { readableName } from '@/lib/base/readable-names';
 
 /** Shorter names are shown in full. */
 const shortNameMax = 12;

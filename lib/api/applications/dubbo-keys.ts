@@ -1,4 +1,4 @@
-import { percentDecoded } from './url-names';
+import { percentDecoded } from '@/lib/base/url-names';
 
 /** Reads Dubbo's service keys, such as `gray/com.example.StockService:1.0.0`, and the paths of their providers. */
 

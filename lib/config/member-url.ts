@@ -1,4 +1,4 @@
-import { type Member, memberName, parseConnectionString } from './connection-string';
+import { type Member, memberName, parseConnectionString } from '@/lib/base/connection-string';
 
 /** The URL of each member's HTTP endpoint. It has `{host}`, and one port, or one for each member: `{host}:8081,8082`. */
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memberName } from '@/lib/base/connection-string';
-import { shortMemberNames } from '@/lib/base/member-names';
+import { shortMemberNames } from '@/lib/api/member-facts/member-names';
 
 /** Each member is `host`, `host/port` or `host/port/id`. */
 const namesOf = (members: string) =>

@@ -8,7 +8,7 @@ import {
   withBookmarkName,
   withoutBookmark,
   withRecentPath,
-} from '@/lib/base/saved-paths';
+} from '@/lib/queries/saved-path-lists';
 
 describe('saved paths', () => {
   test('keeps a limited number of recent paths, newest first and without duplicates', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fitName } from '@/lib/base/fit-name';
+import { fitName } from '@/components/ui/fit-name';
 
 const fitted = (name: string, rivals: readonly string[], columns: number, isCompact = false): string =>
   fitName(name, rivals, (text) => [...text].length <= columns, { isCompact });

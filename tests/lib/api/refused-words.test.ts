@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusedWords } from '@/lib/base/readings';
+import { refusedWords } from '@/lib/api/member-facts/reading-costs';
 
 const refusal = (member: string, asked: string) => ({
   member,

@@ -1,6 +1,6 @@
 /** Shortens a path to the room that it has, and keeps what distinguishes it from other paths. Pure. */
 
-import { classNameAt, compactForm, dottedOf } from './dotted-names';
+import { classNameAt, compactForm, dottedOf } from '@/lib/base/dotted-names';
 import { commonLength, fitName, longestFitting, type Fits } from './fit-name';
 
 /** The names of a path, from the root down. */

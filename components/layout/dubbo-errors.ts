@@ -1,4 +1,9 @@
-import { isClassName, keyPartMax, requestOfKey, type ServiceRequest } from './dubbo-keys';
+import {
+  isClassName,
+  keyPartMax,
+  requestOfKey,
+  type ServiceRequest,
+} from '@/lib/api/applications/dubbo-keys';
 
 /** Finds what a consumer asked for in pasted text: Dubbo's error as a log has it, or a key alone. */
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { registeredName } from '@/lib/base/registered-name';
+import { registeredName } from '@/lib/api/applications/registered-name';
 
 const dubbo = (folder: string, url: string): string =>
   `/dubbo/com.acme.Orders/${folder}/${encodeURIComponent(url)}`;

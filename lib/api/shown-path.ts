@@ -1,5 +1,5 @@
-import { nameHas, pathHas } from './readable-names';
-import { registeredName } from './registered-name';
+import { nameHas, pathHas } from '@/lib/base/readable-names';
+import { registeredName } from './applications/registered-name';
 
 /** Whether a row of a change can show `wanted`, which is in lower case, for its path: stored, decoded, or as an instance. */
 export function pathShows(path: string, wanted: string): boolean {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { fitPath, type Names } from '@/lib/base/fit-path';
+import { fitPath, type Names } from '@/components/ui/fit-path';
 
 const namesOf = (path: string): Names => path.slice(1).split('/');
 

@@ -1,7 +1,7 @@
 /** Shortens a name to the room that it has. The result has at most one ellipsis, and no rival can look the same. Pure. */
 
-import { dottedOf, packageForms, type PackageOptions } from './dotted-names';
-import { checksumAtEnd, checksumOf } from './name-checksum';
+import { dottedOf, packageForms, type PackageOptions } from '@/lib/base/dotted-names';
+import { checksumAtEnd, checksumOf } from '@/lib/base/name-checksum';
 
 export type Fits = (text: string) => boolean;
 

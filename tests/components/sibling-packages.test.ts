@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { groupBy } from '@/lib/base/group-by';
-import { packageShortener } from '@/lib/base/sibling-packages';
+import { packageShortener } from '@/components/tree/sibling-packages';
 
 function shown(names: readonly string[], columns: number, match = ''): (string | undefined)[] {
   const shorten = packageShortener(names, columns);
