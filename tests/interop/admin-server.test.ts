@@ -1,7 +1,7 @@
 import http from 'node:http';
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
-import { parseJsonExactly } from '@/lib/services/core/probes/json';
+import { parseJsonExactly } from '@/lib/services/core/probes/sources/json';
 import { MixedEnsemble, type EnsembleMember } from '../support/ensemble-members';
 import { memberKinds, startMember, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import formatting from '@/.oxfmtrc.json';
 import { consoleHost, installHost } from '@/lib/config/host';
 import { meter } from '@/lib/services/core/meter/meter';
-import { unread } from '@/lib/services/core/probes/reading';
+import { unread } from '@/lib/services/core/probes/readings/reading';
 import { memberMetricsText } from '@/lib/services/health/self-monitoring/member-metrics';
 import { scrape } from '@/lib/services/health/self-monitoring/metrics';
 import { prometheusText } from '@/lib/services/health/self-monitoring/prometheus';

@@ -12,7 +12,7 @@ const declarers =
   /(?<![\w.]|function )(singleton|perCluster|clusterReading|new Runner)(?:<.*?>)?\(\s*([^,]*),/g;
 const forwarders = [
   'lib/config/per-cluster.ts: name',
-  'lib/services/core/probes/shared-reading.ts: `readings.${name}`',
+  'lib/services/core/probes/caches/shared-reading.ts: `readings.${name}`',
   'lib/services/core/running/runner.ts: name',
 ];
 
@@ -76,7 +76,7 @@ const harmless = {
   'lib/services/core/journal/image.ts: aclImages': 'a cache by content',
   'lib/services/core/meter/lateness.ts: stopwatches': 'each request removes its own',
   'lib/services/core/meter/lateness.ts: timer': 'it ends with the last request',
-  'lib/services/core/probes/reading.ts: releases': 'a cache by content',
+  'lib/services/core/probes/readings/reading.ts: releases': 'a cache by content',
   'lib/services/core/trees/copy-link.ts: received': 'a scratch buffer',
   'lib/services/core/trees/copy-rows.ts: lastWalk': 'it only makes ids unique',
 };

@@ -2,9 +2,9 @@ import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { withProgress } from '@/lib/services/core/probes/impact/progress';
 import { ImpactRecord } from '@/lib/services/core/probes/impact/record';
 import type { ProbeResults } from '@/lib/services/core/latency/measurements';
-import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { availabilityOf } from '@/lib/services/core/probes/quorum';
+import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/readings/member-row';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { availabilityOf } from '@/lib/services/core/probes/quorum/quorum';
 
 /** The inputs of a diagnosis. Rows and quorum are derived from the readings, as in the console. */
 

@@ -1,16 +1,16 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
 import { parseMntr, parseSrvr } from '@/lib/services/core/command-output/state';
-import { advanceMemberRow, firstRow, memberView } from '@/lib/services/core/probes/member-row';
-import { listFromConf, reportsList } from '@/lib/services/core/probes/own-list';
-import { quorumView } from '@/lib/services/core/probes/quorum';
+import { advanceMemberRow, firstRow, memberView } from '@/lib/services/core/probes/readings/member-row';
+import { listFromConf, reportsList } from '@/lib/services/core/probes/membership/own-list';
+import { quorumView } from '@/lib/services/core/probes/quorum/quorum';
 import {
   fromMonitor,
   fromSrvr,
   readingOf,
   roleOf,
   type ProbeReading,
-} from '@/lib/services/core/probes/reading';
+} from '@/lib/services/core/probes/readings/reading';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import type { EnsembleSnapshot } from '@/lib/services/ensemble/restarts/readiness';
 import type { RollingPorts } from '@/lib/services/ensemble/restarts/rolling';

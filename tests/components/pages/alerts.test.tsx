@@ -4,7 +4,7 @@ import { POST as postSilence } from '@/app/api/clusters/[cluster]/silences/route
 import { AlertsPage } from '@/components/alerts/alerts-page';
 import { consoleHost } from '@/lib/config/host';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { reportedConfigs } from '@/lib/services/core/probes/read-config';
+import { reportedConfigs } from '@/lib/services/core/probes/membership/read-config';
 import { callRoute } from '../../support/console-host';
 import { pageScene } from '../../support/dom/page-scene';
 import { freePort } from '../../support/ports';

@@ -4,7 +4,7 @@ import { MetricsPage } from '@/components/metrics/metrics-page';
 import { clock } from '@/lib/config/clock';
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { fromSrvr, unread } from '@/lib/services/core/probes/reading';
+import { fromSrvr, unread } from '@/lib/services/core/probes/readings/reading';
 import { sampleOf } from '@/lib/services/ensemble/metrics/fields';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { pageScene } from '../../support/dom/page-scene';

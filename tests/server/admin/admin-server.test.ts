@@ -6,7 +6,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { dialerOf } from '@/lib/client/transports';
-import { probeMember } from '@/lib/services/core/probes/probe-member';
+import { probeMember } from '@/lib/services/core/probes/sources/probe-member';
 import { ServerFailure } from '@/server/node/node';
 import { startInProcess, type InProcessServer } from '@/tests/support/in-process';
 import { freePorts } from '@/tests/support/ports';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseJsonExactly } from '@/lib/services/core/probes/json';
+import { parseJsonExactly } from '@/lib/services/core/probes/sources/json';
 import { JavaDouble, JsonList, JsonObject, jsonText, type Json } from '@/server/admin/json';
 
 const written = (value: Json): string => [...jsonText(value)].join('');

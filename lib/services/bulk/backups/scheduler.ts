@@ -10,7 +10,7 @@ import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { checkDiskIfInDoubt, fullDisk } from '@/lib/services/core/disk/disk-state';
 import { ClusterTasks } from '@/lib/services/core/periodic/cluster-tasks';
 import { every } from '@/lib/services/core/periodic/every';
-import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
+import { isClusterOut } from '@/lib/services/core/probes/quorum/quorum-now';
 import { dueAt, type BackupRunHistory, type StoredBackupRun } from './due';
 import { outdateListing, readFolder } from './listings';
 import { OutageRetries } from './outage-retries';

@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { faultCodeOf } from '../four-letter/fault-codes';
 import { ensembleHistoryOf } from './prober';
 import { clusterProbe, probeSessionOf } from '../latency/cluster-probe';
-import { latencyOf } from './latency-figures';
+import { latencyOf } from './readings/latency-figures';
 import type { ProbeKind } from '../latency/measurements';
 import { memberProbes } from '../latency/own-probes';
 

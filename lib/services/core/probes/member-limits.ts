@@ -4,8 +4,8 @@ import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { setRequestLimitSource, type RequestLimit } from '../clusters/request-limit';
-import { adminReply, adminTarget } from './admin-server';
-import { LastKnown } from './last-known';
+import { adminReply, adminTarget } from './sources/admin-server';
+import { LastKnown } from './caches/last-known';
 import { clusterProber } from './prober';
 
 /**

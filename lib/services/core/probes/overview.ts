@@ -8,10 +8,10 @@ import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { availabilityViewOf } from './impact/impact-monitor';
 import { currentLatencyOf, openProbeSessions } from './current-latency';
-import { memberView } from './member-row';
+import { memberView } from './readings/member-row';
 import { ensembleHistoryOf, clusterProber } from './prober';
-import { availabilityNow } from './quorum-now';
-import { ensembleConfig } from './read-config';
+import { availabilityNow } from './quorum/quorum-now';
+import { ensembleConfig } from './membership/read-config';
 import { treeSummary } from './tree-summary';
 
 const eventsShown = 50;

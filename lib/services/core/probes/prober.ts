@@ -23,21 +23,21 @@ import { every, type Loop } from '../periodic/every';
 import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
-import { AddressMonitor } from './address-monitor';
-import { EnsembleHistory } from './ensemble-history';
-import { settleInheritedOutages } from './inherited-outages';
-import { LastMinute } from './last-minute';
-import { listMonitor } from './list-monitor';
-import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
-import { latestMonitors, type Monitor } from './monitors';
-import { OwnShare } from './own-share';
-import { probeMember, type ProbeTarget } from './probe-member';
-import { reportedConfigs } from './read-config';
-import { isShared, type ProbeReading } from './reading';
+import { AddressMonitor } from './shared-address/address-monitor';
+import { EnsembleHistory } from './leaders/ensemble-history';
+import { settleInheritedOutages } from './leaders/inherited-outages';
+import { LastMinute } from './caches/last-minute';
+import { listMonitor } from './membership/list-monitor';
+import { advanceMemberRow, firstRow, type MemberRow } from './readings/member-row';
+import { latestMonitors, type Monitor } from './sources/monitors';
+import { OwnShare } from './readings/own-share';
+import { probeMember, type ProbeTarget } from './sources/probe-member';
+import { reportedConfigs } from './membership/read-config';
+import { isShared, type ProbeReading } from './readings/reading';
 import { readingListeners } from './reading-listeners';
-import { lacksFollowers, SharedProbe } from './shared-probe';
-import { SharedElections } from './shared-elections';
-import { adminTarget } from './admin-server';
+import { lacksFollowers, SharedProbe } from './shared-address/shared-probe';
+import { SharedElections } from './shared-address/shared-elections';
+import { adminTarget } from './sources/admin-server';
 
 /**
  * Probes one cluster's members and shares the readings with all consumers. At most one probe per member runs at a time,

@@ -10,7 +10,7 @@ import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refus
 import { clusterDialer } from '../clusters/dialer';
 import { isKeeper } from '../clusters/member-versions';
 import { faultFields } from '../four-letter/fault-codes';
-import { adminReply, adminTarget } from './admin-server';
+import { adminReply, adminTarget } from './sources/admin-server';
 import { clusterProber } from './prober';
 
 /** Runs an expensive query on one member. Tries four-letter words first, then AdminServer. */

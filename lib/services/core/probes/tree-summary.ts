@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '../clusters/sessions';
 import { asPurpose } from '../meter/meter';
 import { changeListeners } from './changed';
-import { LastKnown } from './last-known';
+import { LastKnown } from './caches/last-known';
 
 /** Checks whether the tree is empty, to offer a sample tree. It makes a few small reads, at most every few seconds. */
 

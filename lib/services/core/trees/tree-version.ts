@@ -7,7 +7,7 @@ import { waitAtMost } from '@/lib/config/wait-at-most';
 import { TreeVersions, type TreePosition } from '@/lib/data/subtree/tree-versions';
 import { parseZxid } from '@/lib/protocol/zxid';
 import { hasOnlyProbeWrites, pendingProbeWrites } from '../latency/own-probes';
-import type { MemberRow } from '../probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { clusterProber } from '../probes/prober';
 
 /**

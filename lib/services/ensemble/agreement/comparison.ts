@@ -1,6 +1,6 @@
 import type { AgreementView } from '@/lib/api/members';
 import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { type DigestLog, newestCommonZxid } from '../members/digests';
 import { checksOf, differingFromLeader, differingInPairs, isEqual, type Pair } from './blame';
 import { Check } from './check';

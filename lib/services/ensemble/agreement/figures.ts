@@ -1,5 +1,5 @@
 import { isAtLeast, kindOfVersion } from '@/lib/client/capabilities';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** The figures that are equal on all members at one zxid, and how far they may differ on equal trees. Pure. */
 

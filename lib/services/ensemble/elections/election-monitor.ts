@@ -13,9 +13,9 @@ import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { sendFourLetterWord, WordError } from '@/lib/services/core/four-letter/send';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { overload } from '@/lib/services/core/meter/overload';
-import { probeTimeoutMs } from '@/lib/services/core/probes/probe-member';
+import { probeTimeoutMs } from '@/lib/services/core/probes/sources/probe-member';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { ensembleConfig, lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { ensembleConfig, lastEnsembleConfig } from '@/lib/services/core/probes/membership/read-config';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import {
   advanceElections,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
-import { isRebuiltBetween, type MemberRow } from '@/lib/services/core/probes/member-row';
-import { servesInEnsemble } from '@/lib/services/core/probes/observations';
-import { isUnconnectable } from '@/lib/services/core/probes/silence';
+import { isRebuiltBetween, type MemberRow } from '@/lib/services/core/probes/readings/member-row';
+import { servesInEnsemble } from '@/lib/services/core/probes/quorum/observations';
+import { isUnconnectable } from '@/lib/services/core/probes/sources/silence';
 
 /**
  * Counts elections by the epoch, which also shows those between two probes and those that the same member wins. A

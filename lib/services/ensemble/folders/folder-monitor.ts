@@ -4,7 +4,7 @@ import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { evidenceGapMs, folderGrowth, growsMs, isInterrupted, type FolderGrowth } from './folder-growth';
 import { foldersKeptMs, FolderStore } from './folder-store';

@@ -17,7 +17,7 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { longWaits } from './lock-monitor';
 import { deadlocksView, ownersAt } from './owners';

@@ -12,7 +12,7 @@ import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { findMember } from '@/lib/services/core/clusters/find';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { placeholdersOf } from '../restarts/command';
 import { analyseLog, type LogAnalysis, type LogClue } from './analyse';
 import { readTail } from './read-tail';

@@ -8,7 +8,7 @@ import { clusterSessions } from '../sessions/session-reading';
 import { numberOf } from '@/lib/services/core/command-output/state';
 import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { ensembleConfig } from '@/lib/services/core/probes/read-config';
+import { ensembleConfig } from '@/lib/services/core/probes/membership/read-config';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';

@@ -1,6 +1,6 @@
 import type { MemberFinding } from '@/lib/api/members';
 import type { Member } from '@/lib/base/connection-string';
-import { type EnsembleConfig, serverOfMember } from '@/lib/services/core/probes/ensemble-config';
+import { type EnsembleConfig, serverOfMember } from '@/lib/services/core/probes/membership/ensemble-config';
 
 /** Checks the connection string and the members' ids against the ensemble's configuration. */
 

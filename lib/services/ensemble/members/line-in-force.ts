@@ -2,7 +2,7 @@ import 'server-only';
 import type { SettingState } from '@/lib/api/quotas';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { clusterReading } from '@/lib/services/core/probes/shared-reading';
+import { clusterReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { fromAdmin } from './members-reading';
 import { fileFromJson, propertiesFromJson } from './member-facts';
 

@@ -7,8 +7,8 @@ import { withDefaultNames } from '@/lib/services/core/command-output/monitor-key
 import { parseMntr } from '@/lib/services/core/command-output/state';
 import { whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
-import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
-import { adminReply, adminTarget, flatten } from '@/lib/services/core/probes/admin-server';
+import { clusterReading, type SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
+import { adminReply, adminTarget, flatten } from '@/lib/services/core/probes/sources/admin-server';
 import { type DigestLog, hashFromJson, parseHash } from './digests';
 import {
   environmentFromJson,

@@ -16,12 +16,12 @@ import { aclGrants } from '@/lib/services/core/acls/lockout';
 import { observedNodeOf } from '@/lib/services/core/journal/observe';
 import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
 import { settingInForce } from './line-in-force';
-import { memberView } from '@/lib/services/core/probes/member-row';
+import { memberView } from '@/lib/services/core/probes/readings/member-row';
 import {
   parseEnsembleConfig,
   serverOfMember,
   serverPattern,
-} from '@/lib/services/core/probes/ensemble-config';
+} from '@/lib/services/core/probes/membership/ensemble-config';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
 

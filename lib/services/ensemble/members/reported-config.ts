@@ -1,6 +1,6 @@
 import { numberOf } from '@/lib/services/core/command-output/state';
-import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
-import type { ReportedConfig } from '@/lib/services/core/probes/observations';
+import { parseEnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
+import type { ReportedConfig } from '@/lib/services/core/probes/quorum/observations';
 import type { MemberFacts } from './member-facts';
 
 /** Extracts what the diagnosis needs from a member's settings. Pure. */

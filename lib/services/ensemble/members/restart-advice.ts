@@ -1,6 +1,6 @@
 import type { RestartRefusal, RestartResponse, RestartStep } from '@/lib/api/members';
 import type { LeaderTerm, MemberView, OverviewResponse } from '@/lib/api/overview';
-import { type EnsembleConfig, isQuorum } from '@/lib/services/core/probes/ensemble-config';
+import { type EnsembleConfig, isQuorum } from '@/lib/services/core/probes/membership/ensemble-config';
 
 /**
  * Advises on a rolling restart, from the last probes: the order, and whether the next member may restart now. Observers

@@ -13,7 +13,7 @@ import {
 } from '@/lib/api/measures';
 import { summarizeReadings } from './findings';
 import type { ProbeFindings } from './probe-findings';
-import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { minuteMs } from '@/lib/base/duration';
 
 /**

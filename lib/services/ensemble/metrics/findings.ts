@@ -1,5 +1,5 @@
 import { spanNames, spans, type CounterName, type FindingName } from '@/lib/api/measures';
-import { isSwitchBetween, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { isSwitchBetween, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { isRestart } from './restarts';
 
 /** Computes a member's metrics between readings, as opposed to totals since its start. */

@@ -1,6 +1,6 @@
 import { minuteMs } from '@/lib/base/duration';
 import { numberOf } from '@/lib/services/core/command-output/state';
-import type { Monitor } from '@/lib/services/core/probes/monitors';
+import type { Monitor } from '@/lib/services/core/probes/sources/monitors';
 import { namesZnode } from './key-kinds';
 import type { KeyPoint } from './key-series';
 

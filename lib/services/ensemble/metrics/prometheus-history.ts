@@ -6,7 +6,7 @@ import { memberName } from '@/lib/base/connection-string';
 import type { ClusterSettings, PrometheusSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { prometheusDialer } from '@/lib/services/core/clusters/dialer';
-import { readUrl, UrlReadError } from '@/lib/services/core/probes/read-url';
+import { readUrl, UrlReadError } from '@/lib/services/core/probes/sources/read-url';
 import { queries, queryOf, valuesOf } from './prometheus-queries';
 import type { Grid } from './series';
 import { type SeriesName } from '@/lib/api/measures';

@@ -14,7 +14,7 @@ import { overload } from '@/lib/services/core/meter/overload';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { ensembleHistoryOf, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';

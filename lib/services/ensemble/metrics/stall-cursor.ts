@@ -1,5 +1,5 @@
 import { lengthOf, overlap, type Episode } from '@/lib/services/core/probes/impact/episodes';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /**
  * Copies one member's stalls from the impact record, which keeps an hour, into its samples. No other series shows every

@@ -1,4 +1,4 @@
-import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** Derives an ensemble's writes per second from the zxids at an address that leads to several members. */
 

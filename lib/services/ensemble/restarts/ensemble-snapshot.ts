@@ -7,7 +7,7 @@ import { confQuery } from '../members/members-reading';
 import { queryMember } from '@/lib/services/core/probes/query-member';
 import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { lastEnsembleConfig } from '@/lib/services/core/probes/membership/read-config';
 import { placeholdersOf } from './command';
 import type { Target } from './restart-method';
 import type { EnsembleSnapshot } from './readiness';

@@ -1,4 +1,4 @@
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** Detects whether a member runs the same process. Members do not report that: elections reset even the uptime. */
 

@@ -1,5 +1,5 @@
 import { type EnsembleFacts, restartRefusals } from '../members/restart-advice';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { reason, type Reason } from './reasons';
 
 /** Checks whether an ensemble is healthy and can lose a member now. Pure. */

@@ -1,5 +1,5 @@
-import { averagesOf } from '@/lib/services/core/probes/intervals';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { averagesOf } from '@/lib/services/core/probes/readings/intervals';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import type { OpenStep, Plan, Settings } from './plan';
 import { leaderOf, type EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';

@@ -1,6 +1,6 @@
 import type { Coverage } from '@/lib/api/reading';
-import { servingRole } from '@/lib/services/core/probes/observations';
-import type { Availability } from '@/lib/services/core/probes/quorum';
+import { servingRole } from '@/lib/services/core/probes/quorum/observations';
+import type { Availability } from '@/lib/services/core/probes/quorum/quorum';
 
 /**
  * Decides whether lists of connections or watches come from every member of the ensemble. Each member knows only its

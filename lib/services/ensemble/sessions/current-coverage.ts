@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import type { MemberAnswer } from '@/lib/services/core/probes/query-member';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { hasTreeCopy } from '@/lib/services/core/trees/source';
 import { firstSettings } from '../members/settings-monitor';
 import { coverageOf, type MemberList } from './coverage';

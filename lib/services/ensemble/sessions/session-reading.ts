@@ -14,7 +14,7 @@ import { joinSessions, type JoinedSession } from '@/lib/services/core/command-ou
 import { isProbeSession } from '@/lib/services/core/latency/own-probes';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberAnswer, type MemberQuery } from '@/lib/services/core/probes/query-member';
-import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { clusterReading, type SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { probedTreeVersion, recentRows } from '@/lib/services/core/trees/tree-version';
 import { currentCoverage } from './current-coverage';
 

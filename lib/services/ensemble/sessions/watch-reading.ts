@@ -13,7 +13,7 @@ import {
   watchesByPathFromJson,
 } from '@/lib/services/core/command-output/watches';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
-import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { clusterReading, type SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { currentCoverage } from './current-coverage';
 
 /** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */

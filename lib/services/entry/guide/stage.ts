@@ -7,7 +7,7 @@ import type { BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { ensembleHistoryOf, clusterProber } from '@/lib/services/core/probes/prober';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** The environment of a scene's script: controls the members, probes them, and reports the scene's steps. */
 

@@ -8,7 +8,7 @@ import { ensembleRegistry } from '@/lib/services/core/databases/ensembles';
 import { entryOf, hasAddressOf } from '@/lib/services/core/assignment/ensemble';
 import { protectionsOf } from '@/lib/services/core/assignment/inherited-rules';
 import { findSame } from '@/lib/services/core/identity/recognize';
-import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
+import { lastEnsembleConfig } from '@/lib/services/core/probes/membership/read-config';
 import { addressesOf } from '@/lib/services/core/clusters/addresses';
 import { listedClusters } from '@/lib/config/listed-clusters';
 

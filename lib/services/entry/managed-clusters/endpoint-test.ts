@@ -2,10 +2,10 @@ import 'server-only';
 import type { Member } from '@/lib/base/connection-string';
 import { memberUrlOf } from '@/lib/config/member-url';
 import { localize } from '@/lib/i18n/localize';
-import { unprovenMonitor } from '@/lib/services/core/probes/admin-server';
-import { srvrReader } from '@/lib/services/core/probes/ask-srvr';
-import { EndpointProof, type Rejection } from '@/lib/services/core/probes/endpoint-proof';
-import { unprovenMetrics } from '@/lib/services/core/probes/prometheus';
+import { unprovenMonitor } from '@/lib/services/core/probes/sources/admin-server';
+import { srvrReader } from '@/lib/services/core/probes/sources/ask-srvr';
+import { EndpointProof, type Rejection } from '@/lib/services/core/probes/sources/endpoint-proof';
+import { unprovenMetrics } from '@/lib/services/core/probes/sources/prometheus';
 import type { Outcome, TestContext } from './session-test';
 
 /** The connection test's look at the HTTP endpoints, which replace the words that a member refuses. */

@@ -11,8 +11,8 @@ import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/com
 import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { isClientCertificateError, WordError } from '@/lib/services/core/four-letter/send';
 import { sendVerifiedWord } from '@/lib/services/core/four-letter/verified';
-import { seriesReader } from '@/lib/services/core/probes/ask-srvr';
-import { answerersAt, seriesLength } from '@/lib/services/core/probes/turns';
+import { seriesReader } from '@/lib/services/core/probes/sources/ask-srvr';
+import { answerersAt, seriesLength } from '@/lib/services/core/probes/shared-address/turns';
 import { withEndpoints } from './endpoint-test';
 import { addressesOf } from '@/lib/services/core/clusters/addresses';
 import { type Outcome, type SessionTest, stepMs, type TestContext, testSession } from './session-test';

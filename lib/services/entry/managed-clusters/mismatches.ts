@@ -1,7 +1,7 @@
 import 'server-only';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
-import { areDisjoint, parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
+import { areDisjoint, parseEnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
 import type { TestedMember } from './member-test';
 
 type Tested = Pick<TestedMember, 'config'> & { readonly view: Pick<TestedMember['view'], 'member' | 'role'> };

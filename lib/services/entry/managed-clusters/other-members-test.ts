@@ -9,7 +9,7 @@ import {
   areDisjoint,
   type EnsembleConfig,
   parseEnsembleConfig,
-} from '@/lib/services/core/probes/ensemble-config';
+} from '@/lib/services/core/probes/membership/ensemble-config';
 import { isHostAllowed } from './hosts';
 import type { TestedMember } from './member-test';
 import { type MemberAddress, type UnlistedServer, unlistedServersOf } from './other-members';

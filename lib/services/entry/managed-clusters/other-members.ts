@@ -6,7 +6,7 @@ import {
   type EnsembleConfig,
   parseEnsembleConfig,
   serverOfMember,
-} from '@/lib/services/core/probes/ensemble-config';
+} from '@/lib/services/core/probes/membership/ensemble-config';
 import type { TestedMember } from './member-test';
 
 type Tested = Pick<TestedMember, 'member' | 'config'>;

@@ -17,7 +17,7 @@ import { replyKind } from '@/lib/services/core/command-output/refusals';
 import { parseSrvr, type SrvrAnswer } from '@/lib/services/core/command-output/state';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { readTogether } from '@/lib/services/core/identity/visits';
-import { productNameOf, roleOf, shortVersion } from '@/lib/services/core/probes/reading';
+import { productNameOf, roleOf, shortVersion } from '@/lib/services/core/probes/readings/reading';
 import { isHostAllowed } from '../managed-clusters/hosts';
 
 /**

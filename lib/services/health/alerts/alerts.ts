@@ -15,7 +15,7 @@ import { localize } from '@/lib/i18n/localize';
 import { every } from '@/lib/services/core/periodic/every';
 import { isOutage, unionOf } from '@/lib/services/core/probes/impact/episodes';
 import { impactRecordOf } from '@/lib/services/core/probes/impact/stored-record';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { hasVanished } from '../lenses/system-gap';
 import { readStored } from '../periods/tracked-periods';
 import { absenceChecker, consoleAbsenceChecker } from './absence';

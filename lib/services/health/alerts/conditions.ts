@@ -5,7 +5,7 @@ import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
 import { isSystem, type System } from '@/lib/api/applications/systems';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { systemProblemOf } from '../diagnosis/detectors/znodes/systems';
 import { problemsOf } from '../diagnosis/diagnosis';

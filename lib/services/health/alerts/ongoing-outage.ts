@@ -1,5 +1,5 @@
 import { isOutageKind, problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
 import { stallEffects } from '../diagnosis/detectors/clients/recurring-stalls';
 import { ruleOf } from '../diagnosis/problem-rules';
 import { isApprovalKind } from './approval-alerts';

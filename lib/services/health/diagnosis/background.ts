@@ -5,7 +5,7 @@ import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { followLogs } from '@/lib/services/ensemble/logs/member-logs';
 import { problemsOf } from './diagnosis';

@@ -9,7 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum/quorum-now';
 import { withTrackedStart } from '../periods/tracked-periods';
 import { baselinesOf } from './evidence/baselines';
 import { judgeCriteria } from './criteria';

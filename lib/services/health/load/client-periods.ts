@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { isProbeSession } from '@/lib/services/core/latency/own-probes';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 import { countsOf, requestsByClient, type ConnectionCounts, type ConnectionList } from './attribution';
 import { OpenPeriod, type RequestInterval, type Waits, type WordBudget } from './pace';

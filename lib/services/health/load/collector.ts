@@ -11,7 +11,7 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { flushWrites, writeLater } from '@/lib/services/core/databases/write-batch';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { every } from '@/lib/services/core/periodic/every';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';

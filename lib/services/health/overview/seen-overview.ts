@@ -14,7 +14,7 @@ import { reasoningWithin, verdictEvidence } from '../diagnosis/evidence/evidence
 import { watchNearLimits } from '../diagnosis/facts/limit-facts';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
 import { overview } from '@/lib/services/core/probes/overview';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { readLogsFor } from '@/lib/services/ensemble/logs/member-logs';
 import { firstSettings } from '@/lib/services/ensemble/members/settings-monitor';
 import { runningRestart } from './running-restart';

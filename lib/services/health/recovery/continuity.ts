@@ -1,6 +1,6 @@
 import { quorumOf } from '@/lib/data/recovery/election';
 import { epochOf } from '@/lib/protocol/zxid';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { isServing } from './record';
 
 /**

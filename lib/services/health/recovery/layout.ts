@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import type { ReportedFolders } from '@/lib/services/ensemble/members/reported-config';
-import { serverOfMember, type EnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
+import { serverOfMember, type EnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
 
 /** Remembers the ids and folders of the members, because stopped members cannot report them. Pure. */
 

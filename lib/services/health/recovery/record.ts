@@ -3,8 +3,8 @@ import { memberRole, type MemberRole } from '@/lib/api/overview';
 import { outageEnd, type OutageEnd, type RecoveryOutcome } from '@/lib/api/recovery';
 import { dayMs } from '@/lib/base/duration';
 import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
-import { isRebuiltBetween } from '@/lib/services/core/probes/member-row';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { isRebuiltBetween } from '@/lib/services/core/probes/readings/member-row';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** Follows a cluster through outages: what each member had before, and how the ensemble came back. Pure. */
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { shortMemberNames } from '@/lib/api/member-facts/member-names';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { recoveryMonitor } from './recovery-monitor';
 
 /** A member keeps its name while it is down, also after a restart of the console, because the layout stores its id. */

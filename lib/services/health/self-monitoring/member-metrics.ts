@@ -1,5 +1,5 @@
 import type { MemberLatency } from '@/lib/api/latency';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { family, labelText, type Sample } from './text-format';
 
 /** The members' metrics in the Prometheus text format. Pure. */

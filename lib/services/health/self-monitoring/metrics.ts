@@ -6,7 +6,7 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { meter } from '@/lib/services/core/meter/meter';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
-import { isSwitchBetween } from '@/lib/services/core/probes/reading';
+import { isSwitchBetween } from '@/lib/services/core/probes/readings/reading';
 import { noCluster } from '../alerts/notices';
 import { activeTargets, seesTarget } from '../alerts/targets';
 import { withUncheckedProblems } from '../alerts/unchecked-problems';

@@ -6,7 +6,7 @@ import { singleton } from '@/lib/config/singleton';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { withDefaultNames } from '@/lib/services/core/command-output/monitor-keys';
 import { numberOf, parseMntr } from '@/lib/services/core/command-output/state';
-import { flatten } from '@/lib/services/core/probes/admin-server';
+import { flatten } from '@/lib/services/core/probes/sources/admin-server';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 
 /**

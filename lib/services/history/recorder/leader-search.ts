@@ -2,7 +2,7 @@ import 'server-only';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { epochOf, parseZxid } from '@/lib/protocol/zxid';
-import { LastKnown } from '@/lib/services/core/probes/last-known';
+import { LastKnown } from '@/lib/services/core/probes/caches/last-known';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { leadsTo } from './leader-proof';

@@ -5,9 +5,9 @@ import { isDialFault } from '@/lib/client/dial-fault';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
-import { type EnsembleServer, serverOfMember } from '@/lib/services/core/probes/ensemble-config';
+import { type EnsembleServer, serverOfMember } from '@/lib/services/core/probes/membership/ensemble-config';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { ensembleConfig } from '@/lib/services/core/probes/read-config';
+import { ensembleConfig } from '@/lib/services/core/probes/membership/read-config';
 
 /** The quorum addresses at which a cluster's leader accepts learners, from cached data, or why there are none. */
 

@@ -3,7 +3,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fullDisk } from '@/lib/services/core/disk/disk-state';
-import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
+import { isClusterOut } from '@/lib/services/core/probes/quorum/quorum-now';
 import { Interruptions, type RecorderInterruption } from './interruptions';
 import { clusterRecorder } from './recorder';
 

@@ -1,6 +1,6 @@
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
-import type { Availability, JudgedMember } from '../quorum';
-import { isShared, isSwitchBetween, type ProbeReading } from '../reading';
+import type { Availability, JudgedMember } from '../quorum/quorum';
+import { isShared, isSwitchBetween, type ProbeReading } from '../readings/reading';
 import { type Episode, type EpisodeLog, openEpisode } from './episodes';
 import { isAbsent, listedMembers, listsAllMembers } from './service-state';
 import { serves } from './stall-signs';

@@ -1,7 +1,7 @@
 import type { Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
 import { type Measurement, probeKinds, type ProbeResults } from '../../latency/measurements';
-import { isShared, isSwitchBetween, type ProbeReading } from '../reading';
+import { isShared, isSwitchBetween, type ProbeReading } from '../readings/reading';
 import { type Episode, type EpisodeLog, lengthOf, overlap, stallMinMs } from './episodes';
 import { meanBetween, SlowSigns, verySlowMs, wordsMs } from './slow-signs';
 import { serves, type Stall, stallMs, StallSigns } from './stall-signs';

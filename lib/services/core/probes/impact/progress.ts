@@ -1,5 +1,5 @@
-import { servingRole, zxidAdvance } from '../observations';
-import type { Availability, JudgedMember, QuorumView } from '../quorum';
+import { servingRole, zxidAdvance } from '../quorum/observations';
+import type { Availability, JudgedMember, QuorumView } from '../quorum/quorum';
 import type { ImpactRecord } from './record';
 import type { Stall } from './stall-signs';
 

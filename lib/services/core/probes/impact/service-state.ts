@@ -1,6 +1,6 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
-import { isLooking, isRefused, isSpread, servingRole } from '../observations';
-import type { Availability, JudgedMember } from '../quorum';
+import { isLooking, isRefused, isSpread, servingRole } from '../quorum/observations';
+import type { Availability, JudgedMember } from '../quorum/quorum';
 import { type Episode, lengthOf, overlap, stallMinMs } from './episodes';
 
 /** Concludes from the members whether the cluster as a whole serves its clients. Pure. */

@@ -1,10 +1,10 @@
 import type { Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
 import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
-import { isNewProcess, isSameEpoch } from '../member-row';
-import { isSpread } from '../observations';
-import type { Availability, JudgedMember } from '../quorum';
-import { closes, isShared, type ProbeReading } from '../reading';
+import { isNewProcess, isSameEpoch } from '../readings/member-row';
+import { isSpread } from '../quorum/observations';
+import type { Availability, JudgedMember } from '../quorum/quorum';
+import { closes, isShared, type ProbeReading } from '../readings/reading';
 import { stallMinMs } from './episodes';
 import { blockingCount, listedVoters } from './service-state';
 import { serves } from './stall-signs';

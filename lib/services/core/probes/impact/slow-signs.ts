@@ -1,6 +1,6 @@
 import { spans } from '@/lib/api/measures';
 import { minuteMs } from '@/lib/base/duration';
-import { isSwitchBetween, type ProbeReading } from '../reading';
+import { isSwitchBetween, type ProbeReading } from '../readings/reading';
 import type { EpisodeLog } from './episodes';
 
 /** Records a member's slow disk, writes, reads and four-letter words. A few slow requests prove nothing. Pure. */

@@ -1,6 +1,6 @@
 import type { Span } from '@/lib/api/availability';
 import { type Measurement, probeKinds, type ProbeResults } from '../../latency/measurements';
-import { isShared, type ProbeReading } from '../reading';
+import { isShared, type ProbeReading } from '../readings/reading';
 
 /**
  * Recognises that a member reports a role, but completes no requests or no writes to its disk. Four-letter words bypass

@@ -1,6 +1,6 @@
 import type { Span } from '@/lib/api/availability';
 import { minuteMs } from '@/lib/base/duration';
-import type { Availability } from '../quorum';
+import type { Availability } from '../quorum/quorum';
 import { type Episode, type EpisodeLog, overlap, unionOf } from './episodes';
 import { SilentPeriod } from './silent-period';
 import type { Uptime } from './uptime';

@@ -1,7 +1,11 @@
 import { minuteMs } from '@/lib/base/duration';
-import type { ClientCounts, ProbeReading } from '@/lib/services/core/probes/reading';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { intervalsBetween, type Interval, type OngoingCondition } from '@/lib/services/core/probes/intervals';
+import type { ClientCounts, ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import {
+  intervalsBetween,
+  type Interval,
+  type OngoingCondition,
+} from '@/lib/services/core/probes/readings/intervals';
 import { refusedBetween } from './refusal-counts';
 
 /** Finds signs in the regular readings of a client that is expensive or cannot keep its connection. Pure. */

@@ -1,9 +1,9 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { lastStallAt, type Episode } from '@/lib/services/core/probes/impact/episodes';
-import type { Interval } from '@/lib/services/core/probes/intervals';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { observed } from '@/lib/services/core/probes/observations';
+import type { Interval } from '@/lib/services/core/probes/readings/intervals';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { observed } from '@/lib/services/core/probes/quorum/observations';
 import { withReasoning, type LogFinding } from '../evidence/candidates';
 import { isStillRecurring, recentRises } from './client-hints';
 import { mainHolder } from './holders';

@@ -2,8 +2,8 @@ import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { dayMs } from '@/lib/base/duration';
 import type { NearLimit } from '@/lib/services/core/clusters/large-znodes';
 import type { Validity } from '@/lib/services/core/clusters/certificates';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 
 /** Warns about limits before they are reached. Pure. */
 

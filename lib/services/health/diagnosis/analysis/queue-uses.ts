@@ -1,6 +1,6 @@
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { Stat } from '@/lib/protocol/data';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 
 /** Tracks how many entries are added to a queue, and whether any are consumed. Pure. */
 

@@ -1,6 +1,10 @@
 import { minuteMs } from '@/lib/base/duration';
-import { intervalsBetween, recurringCondition, type Interval } from '@/lib/services/core/probes/intervals';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import {
+  intervalsBetween,
+  recurringCondition,
+  type Interval,
+} from '@/lib/services/core/probes/readings/intervals';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** No counter shows that a member refuses clients that have seen a newer zxid. This derives a lower bound. Pure. */
 

@@ -3,7 +3,7 @@ import type { Candidate } from '@/lib/api/evidence';
 import { isOutageKind, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { ProblemOf } from '@/lib/api/problems';
 import { localizeKey, type ServerTexts } from '@/lib/i18n/localize';
-import { type Observation, observed } from '@/lib/services/core/probes/observations';
+import { type Observation, observed } from '@/lib/services/core/probes/quorum/observations';
 import type { LogClue } from '@/lib/services/ensemble/logs/analyse';
 import { evidenceOf } from './evidence';
 

@@ -1,6 +1,6 @@
 import type { GaugeName } from '@/lib/api/measures';
 import type { Difference } from '@/lib/api/problems';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import type { Baseline } from './baselines';
 
 /** Finds the metrics that differ greatly from their baselines. Pure. */

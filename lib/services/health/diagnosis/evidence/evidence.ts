@@ -1,8 +1,8 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import type { Evidence, Reasoning } from '@/lib/api/evidence';
 import { localizeKey } from '@/lib/i18n/localize';
-import type { Observation, ObservationKind } from '@/lib/services/core/probes/observations';
-import type { Availability } from '@/lib/services/core/probes/quorum';
+import type { Observation, ObservationKind } from '@/lib/services/core/probes/quorum/observations';
+import type { Availability } from '@/lib/services/core/probes/quorum/quorum';
 
 /** Turns observations into the evidence that the API returns, and filters it by the viewer's permissions. Pure. */
 

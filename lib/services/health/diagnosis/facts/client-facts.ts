@@ -14,7 +14,7 @@ import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { largeZnodes } from '@/lib/services/core/clusters/large-znodes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { sessionsIfCheap } from '../origins/client-lists';
 import { growthTreeReader } from '../origins/find-origin';

@@ -11,7 +11,7 @@ import { aclGrants } from '@/lib/services/core/acls/lockout';
 import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/denied-reads';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { KeptResult, probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { closedSamplePath } from '@/lib/services/tree/edit/sample-tree';
 

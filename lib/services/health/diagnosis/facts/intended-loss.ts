@@ -11,7 +11,7 @@ import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { DataLoss } from '@/lib/services/core/probes/data-loss';
+import type { DataLoss } from '@/lib/services/core/probes/leaders/data-loss';
 import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import { recoveryMonitor } from '../../recovery/recovery-monitor';
 import {

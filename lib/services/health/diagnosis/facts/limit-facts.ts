@@ -8,7 +8,7 @@ import { requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { currentTreeVersion, KeptResult } from '@/lib/services/core/trees/tree-version';
 import { isNearLimit, type LimitFacts, type QuotaUse } from '../analysis/limits';
 import { forgetQuotas, readQuota, readQuotas, type QuotaFacts } from './quota-uses';

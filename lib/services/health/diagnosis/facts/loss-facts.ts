@@ -1,6 +1,6 @@
 import type { ZxidRegression } from '@/lib/api/overview';
-import type { DataLoss, DataLossMonitor } from '@/lib/services/core/probes/data-loss';
-import { observed } from '@/lib/services/core/probes/observations';
+import type { DataLoss, DataLossMonitor } from '@/lib/services/core/probes/leaders/data-loss';
+import { observed } from '@/lib/services/core/probes/quorum/observations';
 import type { OutageRecord } from '../../recovery/record';
 
 /** Selects the loss of data that the diagnosis reports. Pure. */

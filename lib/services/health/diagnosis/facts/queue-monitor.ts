@@ -11,7 +11,7 @@ import { compareSequence, recognise } from '@/lib/services/ensemble/locks/model/
 import { joinPath } from '@/lib/protocol/path';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { probedTreeVersion } from '@/lib/services/core/trees/tree-version';
 import { growthTreeReader } from '../origins/find-origin';

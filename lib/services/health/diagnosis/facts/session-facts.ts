@@ -14,7 +14,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { requestLimit } from '@/lib/services/core/clusters/request-limit';
 import { dumpFromJson, parseDump } from '@/lib/services/core/command-output/dump';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import { queryMember } from '@/lib/services/core/probes/query-member';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import {

@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { endedBackups } from '@/lib/services/bulk/backups/scheduler';
 import { failingBackups, type FailingBackup } from '@/lib/services/bulk/backups/views';
-import { isClusterOut } from '@/lib/services/core/probes/quorum-now';
+import { isClusterOut } from '@/lib/services/core/probes/quorum/quorum-now';
 import type { RecorderInterruption } from '@/lib/services/history/recorder/interruptions';
 import { recorderInterruption } from '@/lib/services/history/recorder/recorder-health';
 import { damagedHistory, type DamagedHistory } from '../../tasks/database-checks';

@@ -6,7 +6,7 @@ import { localize } from '@/lib/i18n/localize';
 import { probeResultsOf } from '@/lib/services/core/latency/own-probes';
 import { currentLatencyOf } from '@/lib/services/core/probes/current-latency';
 import { meanBetween, slowMs, type Timed, wordsMs } from '@/lib/services/core/probes/impact/slow-signs';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import { answering, isEarly, metricGap } from './member-gaps';
 import type { ReadingGap } from './reading-gap';
 

@@ -2,8 +2,8 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { localize } from '@/lib/i18n/localize';
 import { progressEvidence } from '@/lib/services/core/probes/impact/service-state';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
-import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
+import { availabilityNow } from '@/lib/services/core/probes/quorum/quorum-now';
 import { answering, isEarly, metricGap } from './member-gaps';
 import type { ReadingGap } from './reading-gap';
 

@@ -10,7 +10,7 @@ import {
   watchCountFromJson,
   watchesByPathFromJson,
 } from '@/lib/services/core/command-output/watches';
-import { parseJsonExactly } from '@/lib/services/core/probes/json';
+import { parseJsonExactly } from '@/lib/services/core/probes/sources/json';
 
 // Responses captured from Apache 3.8.0 and from our server while tests/interop/kazoo/locks.py held its locks.
 const kinds = ['apache-3.8.0', 'zoodeck'] as const;

@@ -4,7 +4,7 @@ import { mntrLinesPattern } from '@/lib/services/core/command-output/monitor-key
 import { mntrReader, numberOf, parseMntr, parseSrvr } from '@/lib/services/core/command-output/state';
 import { replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { tableOf } from '@/lib/services/core/command-output/tables';
-import { monitorKeys } from '@/lib/services/core/probes/reading';
+import { monitorKeys } from '@/lib/services/core/probes/readings/reading';
 
 // Responses captured from Apache 3.8.0: one standalone server under light load, and an ensemble of three.
 const captured = (name: string) => readFileSync(new URL(`apache-3.8.0/${name}.txt`, import.meta.url), 'utf8');

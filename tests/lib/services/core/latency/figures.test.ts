@@ -1,11 +1,11 @@
 import { PassThrough } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { OwnTraffic } from '@/lib/services/core/clusters/own-traffic';
-import { latencyOf } from '@/lib/services/core/probes/latency-figures';
+import { latencyOf } from '@/lib/services/core/probes/readings/latency-figures';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
 import { memberMs, RequestTimer, RoundTrip } from '@/lib/services/core/latency/timing';
-import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/own-share';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { DiscountedCounter, OwnShare } from '@/lib/services/core/probes/readings/own-share';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import type { SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { ProbeCursor } from '@/lib/services/ensemble/metrics/probe-findings';
 import { gridOf, seriesOf } from '@/lib/services/ensemble/metrics/series';

@@ -3,7 +3,7 @@ import { dialerOver, type Dialer } from '@/lib/client/dialer';
 import { dialerOf } from '@/lib/client/transports';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { OverloadDetector } from '@/lib/services/core/meter/overload';
-import { probeMember } from '@/lib/services/core/probes/probe-member';
+import { probeMember } from '@/lib/services/core/probes/sources/probe-member';
 import { Prober } from '@/lib/services/core/probes/prober';
 import { startFakeMember } from '../../../../support/fake-member';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Prober } from '@/lib/services/core/probes/prober';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 test('a round awaits a slow member only if that member answered last time', async () => {
   let answer: (reading: ProbeReading) => void = () => undefined;

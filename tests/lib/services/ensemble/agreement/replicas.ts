@@ -1,4 +1,4 @@
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import type { RoundPorts } from '@/lib/services/ensemble/agreement/round';
 import type { Random } from '../../../../sim/random';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { remainingCauses } from '@/lib/api/causes';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { entriesOf } from '@/lib/services/ensemble/logs/entries';
 import { knownMessages, recognise } from '@/lib/services/ensemble/logs/messages';

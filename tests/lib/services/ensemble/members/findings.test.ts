@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
+import { parseEnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
 import { memberFindingsOf, uncheckedMembers } from '@/lib/services/ensemble/members/findings';
 
 const config = parseEnsembleConfig(

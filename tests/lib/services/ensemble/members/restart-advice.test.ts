@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MemberRole, MemberView } from '@/lib/api/overview';
-import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
+import { parseEnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
 import { restartAdvice, type RestartFacts } from '@/lib/services/ensemble/members/restart-advice';
 
 // The order of a rolling restart, and whether it is safe now. Members are zk1…zkN, server.1…server.N.

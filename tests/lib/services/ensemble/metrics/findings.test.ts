@@ -4,7 +4,7 @@ import { minuteMs } from '@/lib/base/duration';
 import { mergeMinutes, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { summarizeReadings } from '@/lib/services/ensemble/metrics/findings';
 import { seriesOf } from '@/lib/services/ensemble/metrics/series';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 /** Current latency, derived from a member's counter increases between readings and from its probe response time. */
 

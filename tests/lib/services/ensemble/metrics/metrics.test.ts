@@ -12,7 +12,7 @@ import { coarseKeptMs, SampleStore, samplesKeptMs } from '@/lib/services/ensembl
 import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
 import { gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
 import { Prober } from '@/lib/services/core/probes/prober';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { metricsDatabase, openDatabase } from '@/lib/services/core/databases/database';
 import { EventStore, eventRetentionMs } from '@/lib/services/core/databases/events';
 import { removeDir, tempDir } from '../../../../support/temp';

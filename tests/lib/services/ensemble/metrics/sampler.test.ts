@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Prober } from '@/lib/services/core/probes/prober';
-import { unread } from '@/lib/services/core/probes/reading';
+import { unread } from '@/lib/services/core/probes/readings/reading';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
 import { openDatabase } from '@/lib/services/core/databases/database';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { openDatabase } from '@/lib/services/core/databases/database';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { readMetrics } from '@/lib/services/ensemble/metrics/metrics';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { Sampler } from '@/lib/services/ensemble/metrics/sampler';

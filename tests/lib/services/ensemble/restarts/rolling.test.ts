@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, expect, test } from 'vitest';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { openStep } from '@/lib/services/ensemble/restarts/plan';
 import { reason } from '@/lib/services/ensemble/restarts/reasons';
 import { Simulated } from './simulated';

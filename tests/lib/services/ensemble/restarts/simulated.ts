@@ -1,6 +1,6 @@
-import { firstRow, memberView } from '@/lib/services/core/probes/member-row';
-import { quorumView } from '@/lib/services/core/probes/quorum';
-import { type ProbeReading, unread } from '@/lib/services/core/probes/reading';
+import { firstRow, memberView } from '@/lib/services/core/probes/readings/member-row';
+import { quorumView } from '@/lib/services/core/probes/quorum/quorum';
+import { type ProbeReading, unread } from '@/lib/services/core/probes/readings/reading';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import type { EnsembleSnapshot } from '@/lib/services/ensemble/restarts/readiness';
 import { type RestartOutcome, RollingRestart } from '@/lib/services/ensemble/restarts/rolling';

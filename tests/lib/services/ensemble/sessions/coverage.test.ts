@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
-import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
-import type { MemberSources } from '@/lib/services/core/probes/observations';
-import { availabilityOf } from '@/lib/services/core/probes/quorum';
-import { readingOf } from '@/lib/services/core/probes/reading';
+import { parseEnsembleConfig } from '@/lib/services/core/probes/membership/ensemble-config';
+import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/readings/member-row';
+import type { MemberSources } from '@/lib/services/core/probes/quorum/observations';
+import { availabilityOf } from '@/lib/services/core/probes/quorum/quorum';
+import { readingOf } from '@/lib/services/core/probes/readings/reading';
 import { coverageOf, type MemberList } from '@/lib/services/ensemble/sessions/coverage';
 
 /** A model knows which members an ensemble has, and which of them sent each list. Server 1 is the leader. */

@@ -5,7 +5,7 @@ import { watchListResponse } from '@/lib/api/watches';
 import { memberName } from '@/lib/base/connection-string';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { lastSessions, readSession, readSessions } from '@/lib/services/ensemble/sessions/sessions';
-import { SharedReading } from '@/lib/services/core/probes/shared-reading';
+import { SharedReading } from '@/lib/services/core/probes/caches/shared-reading';
 import { lastWatches, readWatches, watchersOf } from '@/lib/services/ensemble/sessions/watches';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { cluster as settings, startServices, type ServicesHost } from '../../../../support/console-host';

@@ -13,7 +13,7 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { HostRules } from '@/lib/services/core/clusters/allowed-hosts';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { adminReply, adminTarget } from '@/lib/services/core/probes/admin-server';
+import { adminReply, adminTarget } from '@/lib/services/core/probes/sources/admin-server';
 import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
 import { asUser, loginWith, rulesWith } from '../../../../support/people';
 import {

@@ -6,7 +6,7 @@ import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { reportedConfigs } from '@/lib/services/core/probes/read-config';
+import { reportedConfigs } from '@/lib/services/core/probes/membership/read-config';
 import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
+import { type ProbeReading, readingOf } from '@/lib/services/core/probes/readings/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';

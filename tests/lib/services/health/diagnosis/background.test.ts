@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { firstRow } from '@/lib/services/core/probes/member-row';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { firstRow } from '@/lib/services/core/probes/readings/member-row';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { DiagnosisPace } from '@/lib/services/health/diagnosis/background';
 
 const slowDisk: Problem = {

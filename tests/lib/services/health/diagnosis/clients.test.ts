@@ -5,8 +5,8 @@ import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/analysis/c
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { ClientFacts } from '@/lib/services/health/diagnosis/facts/client-facts';
 import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/origins/heavy-reads';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../support/facts';
 
 const now = 600_000;

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { Baseline } from '@/lib/services/health/diagnosis/evidence/baselines';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../support/facts';
 
 const minute = 60_000;

@@ -3,8 +3,8 @@ import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { driftRows } from '@/lib/services/ensemble/members/drift';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { isDue, lastingRows, type SettingsRound } from '@/lib/services/ensemble/members/settings-monitor';
-import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/readings/member-row';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Settings that must be equal on all members, as `conf` reports them. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ClusterPermissions } from '@/lib/access/roles';
-import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
-import { type ProbeReading, readingOf } from '@/lib/services/core/probes/reading';
+import { DataLossMonitor } from '@/lib/services/core/probes/leaders/data-loss';
+import { type ProbeReading, readingOf } from '@/lib/services/core/probes/readings/reading';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import type { LogFinding } from '@/lib/services/health/diagnosis/evidence/candidates';

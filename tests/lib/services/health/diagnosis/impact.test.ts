@@ -3,7 +3,7 @@ import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { ImpactRecord, storedImpact } from '@/lib/services/core/probes/impact/record';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { ongoingOutage } from '@/lib/services/health/alerts/ongoing-outage';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';

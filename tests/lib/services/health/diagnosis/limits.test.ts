@@ -5,10 +5,10 @@ import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
 import { createdStat } from '@/lib/protocol/data';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { LargeZnodes } from '@/lib/services/core/clusters/large-znodes';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
 import { differences } from '@/lib/services/health/diagnosis/evidence/differences';
 import { limitProblems, type LimitFacts } from '@/lib/services/health/diagnosis/analysis/limits';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 
 const day = 86_400_000;
 const now = 1_000 * day;

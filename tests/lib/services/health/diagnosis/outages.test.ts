@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
-import { availabilityOf } from '@/lib/services/core/probes/quorum';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import { availabilityOf } from '@/lib/services/core/probes/quorum/quorum';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { factsWith, rowOf } from '../../../../support/facts';

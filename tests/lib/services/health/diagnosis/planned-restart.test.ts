@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';

@@ -1,6 +1,6 @@
 import type { Problem } from '@/lib/api/problems';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { Random } from '../../../../sim/random';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../support/facts';
 
 /** Members that stop and start, planned or not. */

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { problems as chinese } from '@/lib/i18n/zh-CN/problems';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
-import type { Silence } from '@/lib/services/core/probes/silence';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import type { Silence } from '@/lib/services/core/probes/sources/silence';
 import { factsWith } from '../../../../support/facts';
 
 /** The messages about a member that the console cannot reach. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { withMeasurement, type Measurement } from '@/lib/services/core/latency/measurements';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import type { Facts } from '@/lib/services/health/diagnosis/facts/facts';
 import { forSeeds, problemsAt, trailsAt } from './readings-model';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/member-row';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { advanceMemberRow, firstRow } from '@/lib/services/core/probes/readings/member-row';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import {
   advanceElections,
   electionRecord,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { withProgress } from '@/lib/services/core/probes/impact/progress';
 import type { Measurement } from '@/lib/services/core/latency/measurements';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { judgeCriteria } from '@/lib/services/health/diagnosis/criteria';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { factsWith, recordOf } from '../../../../support/facts';

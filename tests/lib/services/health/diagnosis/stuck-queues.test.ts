@@ -8,7 +8,7 @@ import {
   updateQueueUse,
   type QueueUse,
 } from '@/lib/services/health/diagnosis/analysis/queue-uses';
-import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../support/facts';
 
 const minute = 60_000;

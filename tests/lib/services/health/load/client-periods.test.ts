@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { firstRow } from '@/lib/services/core/probes/member-row';
-import { unread } from '@/lib/services/core/probes/reading';
+import { firstRow } from '@/lib/services/core/probes/readings/member-row';
+import { unread } from '@/lib/services/core/probes/readings/reading';
 import { clusterConnections } from '@/lib/services/ensemble/sessions/session-reading';
 import { ClientPeriods } from '@/lib/services/health/load/client-periods';
 import { WordBudget } from '@/lib/services/health/load/pace';

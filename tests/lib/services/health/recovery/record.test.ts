@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { RecoveryOutcome } from '@/lib/api/recovery';
 import { formatZxid, makeZxid } from '@/lib/protocol/zxid';
-import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
+import { DataLossMonitor } from '@/lib/services/core/probes/leaders/data-loss';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { latestLoss, lossAfterRebuild } from '@/lib/services/health/diagnosis/facts/loss-facts';
 import { lostData } from '@/lib/services/health/diagnosis/detectors/members/lost-data';

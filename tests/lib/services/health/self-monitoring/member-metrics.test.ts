@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unread } from '@/lib/services/core/probes/reading';
+import { unread } from '@/lib/services/core/probes/readings/reading';
 import { memberMetricsText, requestRates } from '@/lib/services/health/self-monitoring/member-metrics';
 
 const ratesOf = (...rows: [seconds: number, received: number | null, own: number][]) =>

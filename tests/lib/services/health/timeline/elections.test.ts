@@ -4,9 +4,9 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { TermStore } from '@/lib/services/core/databases/terms';
-import { EnsembleHistory } from '@/lib/services/core/probes/ensemble-history';
-import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
-import { unread, type ProbeReading } from '@/lib/services/core/probes/reading';
+import { EnsembleHistory } from '@/lib/services/core/probes/leaders/ensemble-history';
+import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/readings/member-row';
+import { unread, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 
 const start = 1_700_000_000_000;

@@ -2,8 +2,8 @@ import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { lastStallAt } from '@/lib/services/core/probes/impact/episodes';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import { observed } from '@/lib/services/core/probes/observations';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import { observed } from '@/lib/services/core/probes/quorum/observations';
 import { withReasoning } from '../../evidence/candidates';
 import { listed } from '../members/hypotheses';
 import { clientHints, steadySince, type ClientHints, type Hint } from '../../analysis/client-hints';
@@ -18,7 +18,7 @@ import {
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { heavyNamespace, mostReadZnode, type HeavyNamespace } from '../../origins/heavy-reads';
-import { averagesOf } from '@/lib/services/core/probes/intervals';
+import { averagesOf } from '@/lib/services/core/probes/readings/intervals';
 
 /** Diagnoses clients that are expensive or cannot keep their connection: which host, how often, and where. Pure. */
 

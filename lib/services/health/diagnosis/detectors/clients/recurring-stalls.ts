@@ -14,8 +14,8 @@ import {
 import { abandonedMs } from '@/lib/services/core/probes/impact/member-impact';
 import { recurrenceMaxMs } from '@/lib/services/core/probes/impact/record';
 import { meanBetween } from '@/lib/services/core/probes/impact/slow-signs';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { observed, type Observation } from '@/lib/services/core/probes/observations';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { observed, type Observation } from '@/lib/services/core/probes/quorum/observations';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 

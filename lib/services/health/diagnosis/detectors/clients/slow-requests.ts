@@ -11,9 +11,9 @@ import {
   wordsMs,
 } from '@/lib/services/core/probes/impact/slow-signs';
 import { waitedMs } from '@/lib/services/core/latency/measurements';
-import { averagesOf } from '@/lib/services/core/probes/intervals';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
+import { averagesOf } from '@/lib/services/core/probes/readings/intervals';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/quorum/observations';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';

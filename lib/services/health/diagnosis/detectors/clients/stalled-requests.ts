@@ -9,8 +9,8 @@ import {
 } from '@/lib/services/core/probes/impact/service-state';
 import type { Stall } from '@/lib/services/core/probes/impact/stall-signs';
 import { downMsIn } from '@/lib/services/core/probes/impact/uptime';
-import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/observations';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+import { observed, sourceOf, type Observation } from '@/lib/services/core/probes/quorum/observations';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
 import { withReasoning, type Hypothesis } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { outageProblem } from '../members/outages';

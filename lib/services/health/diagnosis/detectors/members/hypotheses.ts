@@ -1,7 +1,7 @@
-import type { NonServingMember } from '@/lib/services/core/probes/not-serving';
-import { type Observation, observed, sourceOf } from '@/lib/services/core/probes/observations';
-import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
-import type { Silence } from '@/lib/services/core/probes/silence';
+import type { NonServingMember } from '@/lib/services/core/probes/readings/not-serving';
+import { type Observation, observed, sourceOf } from '@/lib/services/core/probes/quorum/observations';
+import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
+import type { Silence } from '@/lib/services/core/probes/sources/silence';
 import type { Cause, Hypothesis } from '../../evidence/candidates';
 import { electionMs } from './missing-members';
 

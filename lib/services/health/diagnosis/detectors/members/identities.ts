@@ -1,12 +1,12 @@
 import type { ProblemOf } from '@/lib/api/problems';
-import { areDisjoint } from '@/lib/services/core/probes/ensemble-config';
+import { areDisjoint } from '@/lib/services/core/probes/membership/ensemble-config';
 import {
   mayBeSameProcess,
   observed,
   servesInEnsemble,
   servingRole,
-} from '@/lib/services/core/probes/observations';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+} from '@/lib/services/core/probes/quorum/observations';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
 import { withReasoning } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { outageProblem } from './outages';

@@ -1,6 +1,6 @@
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { ProblemOf } from '@/lib/api/problems';
-import type { Availability } from '@/lib/services/core/probes/quorum';
+import type { Availability } from '@/lib/services/core/probes/quorum/quorum';
 import type { Facts } from '../../facts/facts';
 
 /** Decides the severity of a missing member or leader by the impact on clients. Pure. */

@@ -2,7 +2,11 @@ import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { lengthOf, outageAt } from '@/lib/services/core/probes/impact/episodes';
-import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
+import {
+  notServing,
+  type MemberTrail,
+  type NonServingMember,
+} from '@/lib/services/core/probes/readings/not-serving';
 import {
   wasJustLooking,
   hasNoLeader,
@@ -11,8 +15,8 @@ import {
   isSpread,
   observed,
   servesInEnsemble,
-} from '@/lib/services/core/probes/observations';
-import type { JudgedMember } from '@/lib/services/core/probes/quorum';
+} from '@/lib/services/core/probes/quorum/observations';
+import type { JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
 import { withReasoning } from '../../evidence/candidates';
 import type { Facts } from '../../facts/facts';
 import { onsetOf, whyNoLeader, whyNotServing, whyQuiet } from './hypotheses';

@@ -1,5 +1,5 @@
 import type { ProblemOf } from '@/lib/api/problems';
-import { growthOf, sustainedCondition } from '@/lib/services/core/probes/intervals';
+import { growthOf, sustainedCondition } from '@/lib/services/core/probes/readings/intervals';
 import type { ProblemDetector } from '../../facts/facts';
 import { filesNearLimit } from './hypotheses';
 

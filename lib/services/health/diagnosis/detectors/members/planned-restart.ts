@@ -1,5 +1,5 @@
 import type { Problem } from '@/lib/api/problems';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
 import { openStep, type Plan } from '@/lib/services/ensemble/restarts/plan';
 import { clientHints } from '../../analysis/client-hints';
 import type { Facts } from '../../facts/facts';

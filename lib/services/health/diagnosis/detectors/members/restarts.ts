@@ -1,7 +1,7 @@
 import type { Problem, ProblemOf } from '@/lib/api/problems';
-import type { MemberRow } from '@/lib/services/core/probes/member-row';
-import { observed } from '@/lib/services/core/probes/observations';
-import { anyRestartLoop, restartLoop } from '@/lib/services/core/probes/restart-loop';
+import type { MemberRow } from '@/lib/services/core/probes/readings/member-row';
+import { observed } from '@/lib/services/core/probes/quorum/observations';
+import { anyRestartLoop, restartLoop } from '@/lib/services/core/probes/readings/restart-loop';
 import { withReasoning } from '../../evidence/candidates';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { whyExits } from './hypotheses';

@@ -1,5 +1,5 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
-import { observed, servesInEnsemble } from '@/lib/services/core/probes/observations';
+import { observed, servesInEnsemble } from '@/lib/services/core/probes/quorum/observations';
 import { type Elections, electionWindowMs, nearMs } from '@/lib/services/ensemble/elections/election-record';
 import { areStrangers } from './agreement';
 import { withReasoning } from '../../evidence/candidates';

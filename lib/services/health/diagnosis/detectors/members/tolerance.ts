@@ -1,9 +1,9 @@
 import type { CriterionReason } from '@/lib/api/health-criteria';
 import type { ProblemOf } from '@/lib/api/problems';
-import { participantIds } from '@/lib/services/core/probes/ensemble-config';
-import { observed, servingRole, votingFollowers } from '@/lib/services/core/probes/observations';
-import { reportsList } from '@/lib/services/core/probes/own-list';
-import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum';
+import { participantIds } from '@/lib/services/core/probes/membership/ensemble-config';
+import { observed, servingRole, votingFollowers } from '@/lib/services/core/probes/quorum/observations';
+import { reportsList } from '@/lib/services/core/probes/membership/own-list';
+import type { Availability, JudgedMember } from '@/lib/services/core/probes/quorum/quorum';
 import { evidenceOf } from '../../evidence/evidence';
 import type { Facts, ProblemDetector } from '../../facts/facts';
 import { asAbsence } from './missing-members';

@@ -1,8 +1,8 @@
 import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { observed, sourceOf } from '@/lib/services/core/probes/observations';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { MemberTrail } from '@/lib/services/core/probes/readings/not-serving';
+import { observed, sourceOf } from '@/lib/services/core/probes/quorum/observations';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { evidenceOf } from '../../evidence/evidence';
 
 /** Finds a member whose watches only grow, without more clients or more znodes to explain it. Pure. */

@@ -1,5 +1,5 @@
 import type { GaugeName } from '@/lib/api/measures';
-import { observed } from '@/lib/services/core/probes/observations';
+import { observed } from '@/lib/services/core/probes/quorum/observations';
 import { figureOf } from '../../evidence/differences';
 import { evidenceOf } from '../../evidence/evidence';
 import type { ProblemDetector } from '../../facts/facts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
 import { ImpactRecord, storedImpact } from '@/lib/services/core/probes/impact/record';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
 import { factsWith } from '../../../../../support/facts';
 import { forSeeds, trailsAt } from '../../../health/diagnosis/readings-model';
 

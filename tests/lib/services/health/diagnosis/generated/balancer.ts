@@ -1,8 +1,8 @@
 import { clock } from '@/lib/config/clock';
-import { AddressMonitor } from '@/lib/services/core/probes/address-monitor';
-import { probeMember } from '@/lib/services/core/probes/probe-member';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import { SharedProbe } from '@/lib/services/core/probes/shared-probe';
+import { AddressMonitor } from '@/lib/services/core/probes/shared-address/address-monitor';
+import { probeMember } from '@/lib/services/core/probes/sources/probe-member';
+import type { ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import { SharedProbe } from '@/lib/services/core/probes/shared-address/shared-probe';
 import { Random } from '../../../../../sim/random';
 import { failureOf, replyOf } from './answers';
 import { dialerOf } from './dialer';

@@ -1,19 +1,22 @@
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { replyKind } from '@/lib/services/core/command-output/refusals';
-import { DataLossMonitor } from '@/lib/services/core/probes/data-loss';
-import { type EnsembleConfig, parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
+import { DataLossMonitor } from '@/lib/services/core/probes/leaders/data-loss';
+import {
+  type EnsembleConfig,
+  parseEnsembleConfig,
+} from '@/lib/services/core/probes/membership/ensemble-config';
 import {
   advanceMemberRow,
   firstRow,
   type MemberRow,
   memberView,
-} from '@/lib/services/core/probes/member-row';
-import type { ReportedConfig } from '@/lib/services/core/probes/observations';
-import { listFromConf, type OwnList, reportsList } from '@/lib/services/core/probes/own-list';
-import { probeMember } from '@/lib/services/core/probes/probe-member';
-import { availabilityOf } from '@/lib/services/core/probes/quorum';
-import { isShared, type ProbeReading } from '@/lib/services/core/probes/reading';
-import { Trail } from '@/lib/services/core/probes/trail';
+} from '@/lib/services/core/probes/readings/member-row';
+import type { ReportedConfig } from '@/lib/services/core/probes/quorum/observations';
+import { listFromConf, type OwnList, reportsList } from '@/lib/services/core/probes/membership/own-list';
+import { probeMember } from '@/lib/services/core/probes/sources/probe-member';
+import { availabilityOf } from '@/lib/services/core/probes/quorum/quorum';
+import { isShared, type ProbeReading } from '@/lib/services/core/probes/readings/reading';
+import { Trail } from '@/lib/services/core/probes/readings/trail';
 import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { memberView } from '@/lib/services/core/probes/member-row';
-import type { MemberSources } from '@/lib/services/core/probes/observations';
-import { listFromConf } from '@/lib/services/core/probes/own-list';
-import { availabilityOf } from '@/lib/services/core/probes/quorum';
-import { type ProbeReading, unread } from '@/lib/services/core/probes/reading';
+import { memberView } from '@/lib/services/core/probes/readings/member-row';
+import type { MemberSources } from '@/lib/services/core/probes/quorum/observations';
+import { listFromConf } from '@/lib/services/core/probes/membership/own-list';
+import { availabilityOf } from '@/lib/services/core/probes/quorum/quorum';
+import { type ProbeReading, unread } from '@/lib/services/core/probes/readings/reading';
 import { restartRefusals } from '@/lib/services/ensemble/members/restart-advice';
 import { unsafeLists } from '@/lib/services/health/diagnosis/detectors/members/tolerance';
 import { Random } from '../../../../../sim/random';

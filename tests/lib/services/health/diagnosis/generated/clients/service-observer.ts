@@ -5,8 +5,8 @@ import { parseSrvr } from '@/lib/services/core/command-output/state';
 import { withProgress } from '@/lib/services/core/probes/impact/progress';
 import { ImpactRecord } from '@/lib/services/core/probes/impact/record';
 import type { Measurement, ProbeResults } from '@/lib/services/core/latency/measurements';
-import { servesInEnsemble } from '@/lib/services/core/probes/observations';
-import { lacksFollowers } from '@/lib/services/core/probes/shared-probe';
+import { servesInEnsemble } from '@/lib/services/core/probes/quorum/observations';
+import { lacksFollowers } from '@/lib/services/core/probes/shared-address/shared-probe';
 import { DataComparison } from '@/lib/services/ensemble/agreement/comparison';
 import { compareMembers, pauseAfter, type RoundPorts } from '@/lib/services/ensemble/agreement/round';
 import {
