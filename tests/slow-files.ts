@@ -15,7 +15,7 @@ export const slowFiles = {
     backup/retention compare/generated-values compare/value-relation editing/generated-fields
     formats/replacements history/block history/history imports/any-bytes imports/text-export
     parser-process/simple-text subtree/pace-control subtree/usage values/hostile values/messages`,
-  'lib/launch': 'dev-restart revocations',
+  'lib/launch': 'dev-restart',
   'lib/lenses': `
     bad-input dubbo-registry kafka kafka-subjects large-clickhouse large-data-platforms large-registries
     references unread`,
@@ -34,7 +34,7 @@ export const slowFiles = {
   'lib/services/core': `
     access/hidden-names access/name-prefixes access/planted-secrets audit/job-znodes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
-    meter/overload parser-pool/limits probes/address-monitor probes/kept-readings probes/member-limits tasks`,
+    meter/overload parser-pool/limits shared-address/address-monitor readings/kept-readings probes/member-limits tasks`,
   'lib/services/ensemble': `
     agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling sessions/readings`,
   'lib/services/entry': `

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sources } from '../support/sources';
 
 interface Locked {
   readonly os?: readonly string[];
@@ -33,3 +34,10 @@ test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'
     expect(lacking.map(({ name }) => name)).toEqual([]);
   },
 );
+
+test('the console asks for its system with runningPlatform, because the build would decide `process.platform`', () => {
+  const asking = sources(/^(app|components|lib(?!\/(launch|command)\/))\/.*\.tsx?$/).filter(({ text }) =>
+    /(?<!`|= )process\.(platform|arch)\b|process\.(platform|arch) [!=]==/.test(text),
+  );
+  expect(asking.map(({ file }) => file)).toEqual([]);
+});

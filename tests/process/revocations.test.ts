@@ -8,8 +8,8 @@ import { restoreArchive } from '@/lib/launch/archive/restore';
 import { writeArchive } from '@/lib/launch/archive/write';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase } from '@/lib/store/sqlite/open';
-import { Random } from '../../sim/random';
-import { removeDir, tempDir } from '../../support/temp';
+import { Random } from '../sim/random';
+import { removeDir, tempDir } from '../support/temp';
 
 /** What `zoodeck restore --force` keeps of the accounts that it replaces. tests/process/accounts.test.ts has the command. */
 
