@@ -34,7 +34,8 @@ export const slowFiles = {
   'lib/services/core': `
     access/hidden-names access/name-prefixes access/planted-secrets audit/job-znodes
     databases/ensembles identity/assignment journal/broken-changes journal/lost-answers
-    meter/overload parser-pool/limits shared-address/address-monitor readings/kept-readings probes/member-limits tasks`,
+    meter/overload parser-pool/limits
+    probes/member-limits probes/readings/kept-readings probes/shared-address/address-monitor tasks`,
   'lib/services/ensemble': `
     agreement/comparison folders/folder-monitor metrics/early-rounds restarts/rolling sessions/readings`,
   'lib/services/entry': `

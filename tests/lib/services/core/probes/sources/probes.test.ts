@@ -20,7 +20,7 @@ import * as certificates from '../../../../../support/tls-certificates';
 import { type FakeMember, startFakeMember } from '../../../../../support/fake-member';
 
 const captured = (name: string) =>
-  readFileSync(new URL(`../command-output/apache-3.8.0/${name}`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../command-output/apache-3.8.0/${name}`, import.meta.url), 'utf8');
 const direct = dialerOf({});
 const refusal = (word: string) => `${word} is not executed because it is not in the whitelist.\n`;
 
