@@ -110,15 +110,13 @@ export class GuardedCommands {
     if (refusal !== null) return answer('snapshot', refusal, response);
     try {
       const { path, zxid } = await this.actions.snapshot();
-      const file = await fs.promises.open(path);
+      await using file = await fs.promises.open(path);
       const { size } = await file.stat();
       response.setHeader('last_zxid', `0x${BigInt.asUintN(64, zxid).toString(16)}`);
       response.setHeader('snapshot_size', size);
       // As in Apache's server, `?streaming=false` only writes the file.
-      if (query.get('streaming')?.toLowerCase() === 'false') {
-        await file.close();
+      if (query.get('streaming')?.toLowerCase() === 'false')
         return await answer('snapshot', { status: 200, fields: [] }, response);
-      }
       response.setHeader('Content-Type', 'application/octet-stream');
       response.setHeader('Content-Length', size);
       await pipeline(file.createReadStream({ end: size - 1 }), response);
