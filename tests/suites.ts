@@ -39,7 +39,7 @@ export const suites: Record<string, Suite> = {
         children-table company-* find imports backups compare history approval terminal forms
         first-minute chinese clicks no-provider failed-loads`,
       interop: 'console-znodes console-live cleanup conformance/conformance ensemble-mixed recovery replay',
-      process: 'durability node-warnings releases revocations commands/table',
+      process: 'abandoned-downloads durability node-warnings releases revocations commands/table',
       install: 'installed',
     },
   },

@@ -39,6 +39,7 @@ import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { completeResponse, replyHeaders } from '@/lib/services/core/http/compressed';
 import { replyText } from '@/lib/services/core/http/reply-text';
 import { readBody, releaseBody } from '@/lib/services/core/http/request-body';
+import { withoutUnreadBody } from '@/lib/services/core/http/unread-body';
 import { checkDiskIfInDoubt } from '@/lib/services/core/disk/disk-state';
 import { asDiskRefusal } from '@/lib/services/core/disk/refusal';
 
@@ -198,7 +199,7 @@ async function handleRequest(
     if (request.method !== 'GET' && firstCheck !== null) await firstCheck;
     actor = actorAt(auth, request);
     if (auth === 'people') requireLogin(actor);
-    return await asActor(actor, () => withAuditContext(auditContext, work));
+    return withoutUnreadBody(request, await asActor(actor, () => withAuditContext(auditContext, work)));
   } catch (error) {
     noteRefusal(auditContext, error, actor ?? anonymousActorOf(request));
     return toErrorResponse(error, request);

@@ -163,7 +163,7 @@ export async function downloadBuild(
   const { build } = find(cluster, id);
   const { file, state } = build.view();
   if (file === null) throw new ApiError('BAD_REQUEST', `The archive is not ready. Its state is "${state}".`);
-  // Nothing reads the body for HEAD, and Node throws if it collects a file that is still open.
+  // HEAD reveals nothing, so the audit log must not list it.
   if (isDownloadCheck(request) || request.method === 'HEAD') return new Response(null, { status: 204 });
   const handle = await open(build.file);
   try {
