@@ -71,10 +71,15 @@ function firstInstantAt(clock: Date, zone: string): number {
   return (isSkipped ? earlier.getTimeZoneTransition('next')! : earlier).epochMilliseconds;
 }
 
-/** Intl translates Java's short names, such as `CTT`, which Temporal rejects. Throws for an unknown name. */
+/** The zones with summer time, from four to nine hours behind UTC. */
+const americanZones = ['Halifax', 'New_York', 'Chicago', 'Denver', 'Los_Angeles', 'Anchorage'];
+
+/** Stored schedules may have Java's names, such as `CTT` or `SystemV/EST5`, which Temporal rejects. Throws for an unknown name. */
 function zoneIdOf(name: string): string {
   const { timeZone } = new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions();
-  return Temporal.Now.zonedDateTimeISO(timeZone).timeZoneId;
+  const [, hours, summer] = /^SystemV\/\D+(\d+)(\D*)$/.exec(timeZone) ?? [];
+  if (hours === undefined) return Temporal.Now.zonedDateTimeISO(timeZone).timeZoneId;
+  return summer === '' ? `Etc/GMT+${hours}` : `America/${americanZones[Number(hours) - 4]}`;
 }
 
 export function isTimeZone(name: string): boolean {

@@ -108,6 +108,17 @@ test.each(['Asia/Shanghai', 'CTT', '+08:00'])('a schedule runs in the zone %s', 
   expect(calendar.after(Date.parse('2026-06-01T00:00Z'))).toBe(Date.parse('2026-06-01T18:30Z'));
 });
 
+test.each(['AST4', 'AST4ADT', 'EST5', 'EST5EDT', 'CST6CDT', 'MST7MDT', 'PST8PDT', 'YST9YDT', 'HST10'])(
+  'a stored schedule in the zone SystemV/%s keeps its time in winter and summer',
+  (name) => {
+    const timeZone = `SystemV/${name}`;
+    const calendar = BackupCalendar.of('30 2 * * *', timeZone) as BackupCalendar;
+    const format = new Intl.DateTimeFormat('en-GB', { timeZone, timeStyle: 'short' });
+    for (const day of ['2026-01-15', '2026-07-15'])
+      expect(format.format(calendar.after(Date.parse(day))!)).toBe('02:30');
+  },
+);
+
 test('a system zone without a name is given by its offset', () => {
   vi.stubEnv('TZ', 'CST-8');
   onTestFinished(() => void vi.unstubAllEnvs());
