@@ -245,7 +245,7 @@ export const problems = {
     crashLoop: `{whose, select, member {Check its log just before each restart.} other {Check what restarts the members, such as a liveness probe, and read their logs.}}${beforeStart}`,
     memberDown: `{known, select, no {The console cannot determine whether it still serves other clients.} other {Check whether its process is running, and read its log.}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}} Check the member’s address, and the network path from the console to its client port.',
+      '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is in sync. Clients may be unable to reach it, too.}} {how, select, weakTls {Replace its weak key or certificate.} certificate {Check its certificate, and the CA that the console trusts.} ownCertificate {Give the console a certificate that the member trusts.} handshake {Look for the reason of the failed TLS handshake in its log.} other {Check the member’s address, and the network path from the console to its client port.}}',
     heavyReads:
       'This uses bandwidth and memory that other clients need. Make the client set a watch and read only after a change. A smaller value or child list also helps.',
     passingSessions: 'Each session costs two writes. Make the client reuse its session.',

@@ -234,7 +234,7 @@ export const problems: Translation<typeof source> = {
     crashLoop: `{whose, select, member {请查看每次重启前的日志。} other {请排查是什么在重启这些服务器（如存活探针），并查看日志。}}${beforeStart}`,
     memberDown: `{known, select, no {控制台无法判断这台服务器是否还在为其他客户端提供服务。} other {请确认进程是否在运行，并查看日志。}}${beforeStart}`,
     outOfReach:
-      '{known, select, session {控制台已有的会话仍然可用，但无法建立新连接。} no {这台服务器可能还在集群中工作。} other {其他服务器显示它处于同步状态。客户端可能也连不上它。}}请检查服务器地址，以及控制台到其客户端端口的网络。',
+      '{known, select, session {控制台已有的会话仍然可用，但无法建立新连接。} no {这台服务器可能还在集群中工作。} other {其他服务器显示它处于同步状态。客户端可能也连不上它。}}{how, select, weakTls {请更换强度不足的密钥或证书。} certificate {请检查服务器证书，以及控制台信任的 CA。} ownCertificate {请为控制台配置受服务器信任的证书。} handshake {请在服务器日志中查找 TLS 握手失败的原因。} other {请检查服务器地址，以及控制台到其客户端端口的网络。}}',
     heavyReads:
       '这会挤占其他客户端需要的带宽和内存。请让客户端改用监听，有变更时再读取。缩小节点数据或子节点列表也有帮助。',
     passingSessions: '每个会话都会产生两次写入。请让客户端复用会话。',

@@ -14,6 +14,8 @@ export const connectionTest = {
   },
   tls: {
     none: 'The TLS handshake failed. Use the member’s secureClientPort, or turn TLS off.',
+    refused:
+      'The member refused the TLS handshake. ZooKeeper requires a client certificate by default, so paste one that it trusts, with its key. If you have, look for the reason in its log.',
     untrusted:
       'The member’s certificate is not trusted ({code}). Paste the certificate of the CA that signed it.',
     otherName:
@@ -25,6 +27,8 @@ export const connectionTest = {
     foreign: 'The service on this port is not ZooKeeper. Use the member’s clientPort.',
     expectsTls: 'This port expects TLS. Turn TLS on, or use the member’s clientPort.',
     hangs:
+      'The port accepts connections but does not answer. It may expect TLS, the member may hang, or another service may listen there.',
+    hangsTls:
       'The port accepts connections but does not answer. The member hangs, or another service listens there.',
     closed:
       'The port closes connections without an answer. It may expect TLS, have reached maxClientCnxns, or not be the clientPort.',

@@ -15,6 +15,8 @@ export const connectionTest: Translation<typeof source> = {
   },
   tls: {
     none: 'TLS 握手失败。请改连服务器的 secureClientPort，或关闭 TLS。',
+    refused:
+      '服务器拒绝了 TLS 握手。ZooKeeper 默认要求客户端证书，请粘贴受其信任的证书和私钥。如已粘贴，请在服务器日志中查找原因。',
     untrusted: '服务器证书不受信任（{code}）。请粘贴签发机构的 CA 证书。',
     otherName: '服务器证书与主机名不匹配。请改用证书中的名称连接，或将证书中的名称填入“服务器名称”。',
     weak: '服务器的 TLS 密钥或签名强度不足。请改用至少 2048 位的密钥和 SHA-256 签名的证书。',
@@ -23,7 +25,8 @@ export const connectionTest: Translation<typeof source> = {
   session: {
     foreign: '此端口上运行的不是 ZooKeeper。请改连服务器的 clientPort。',
     expectsTls: '此端口需要 TLS。请开启 TLS，或改连服务器的 clientPort。',
-    hangs: '端口能连通，但无响应。可能是服务器卡死，或端口上运行着其他服务。',
+    hangs: '端口能连通，但无响应。可能是端口需要 TLS、服务器卡死，或端口上运行着其他服务。',
+    hangsTls: '端口能连通，但无响应。可能是服务器卡死，或端口上运行着其他服务。',
     closed: '连接未得到响应就已断开。可能是端口需要 TLS、连接数已达 maxClientCnxns，或端口不是 clientPort。',
     closedTls: '连接未得到响应就已断开。可能是需要客户端证书，或连接数已达 maxClientCnxns。',
     noQuorum: '服务器已启动，但尚未形成多数派。请启动其他服务器，或等待选举完成。',

@@ -44,6 +44,8 @@ function tlsFailure({ step, code }: Pick<DialFault, 'step' | 'code'>, { port }: 
   if (code === weakTlsCode) return failed(localize('connectionTest.tls.weak'));
   if (step === 'certificate') return failed(localize('connectionTest.tls.untrusted', { code }));
   if (isClientCertificateError(code)) return failed(localize('connectionTest.tls.clientCertificate'));
+  // An alert shows that the port speaks TLS. In TLS 1.2, it does not name a missing certificate.
+  if (code.includes('ALERT')) return failed(localize('connectionTest.tls.refused'));
   return failed(localize('connectionTest.tls.none'), `secureClientPort=${port}`);
 }
 
@@ -160,11 +162,13 @@ class MemberTester {
 
   private sessionFailure(srvr: Reply): Outcome {
     if (srvr instanceof WordError) {
-      if (srvr.kind === 'timeout') return failed(localize('connectionTest.session.hangs'));
+      const usesTls = this.context.cluster.tls !== null;
+      // A word is shorter than the header of TLS, so Apache's secure port waits for more.
+      if (srvr.kind === 'timeout')
+        return failed(localize(usesTls ? 'connectionTest.session.hangsTls' : 'connectionTest.session.hangs'));
       const expectsTls = srvr.kind === 'foreign' && srvr.message.includes('speaks TLS');
       if (expectsTls) return failed(localize('connectionTest.session.expectsTls'));
       if (srvr.kind === 'foreign') return failed(localize('connectionTest.session.foreign'));
-      const usesTls = this.context.cluster.tls !== null;
       return failed(localize(usesTls ? 'connectionTest.session.closedTls' : 'connectionTest.session.closed'));
     }
     const hasNoQuorum = replyKind(srvr.text) === 'notServing' || this.srvr?.readOnly === true;

@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import net from 'node:net';
 import path from 'node:path';
+import { createServer } from 'node:tls';
 import ssh2 from 'ssh2';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
@@ -165,6 +166,16 @@ test('the TLS step reports the cause of a failure', async () => {
   await expect
     .poll(fault, { timeout: 60_000 })
     .toMatch(/a\.test is not among the altnames of its certificate$/);
+});
+
+test('a member that wants a client certificate in TLS 1.2, as Apache’s does, is not called a port without TLS', async () => {
+  await startConsole();
+  const identity = { key: pem.memberKey, cert: pem.memberPem, ca: pem.caPem };
+  const member = createServer({ ...identity, requestCert: true, maxVersion: 'TLSv1.2' });
+  const { port } = await listen((socket) => member.emit('connection', socket));
+  expect(await finding({ connect: `127.0.0.1:${port}`, tls: { ca: pem.caPem } })).toMatch(
+    /^tls failed: .*requires a client certificate/,
+  );
 });
 
 test('a jump host needs a trusted host key, and gets only the pasted key or password', async () => {

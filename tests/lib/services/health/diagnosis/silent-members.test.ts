@@ -71,6 +71,16 @@ test.each<[Silence, string, string]>([
   );
 });
 
+test.each<[Silence, string]>([
+  ['weakTls', 'Replace its weak key'],
+  ['certificate', 'the CA that the console trusts'],
+  ['ownCertificate', 'Give the console a certificate'],
+  ['handshake', 'failed TLS handshake in its log'],
+  ['unreachable', 'the network path'],
+])('the advice for the failure %s of a member in the quorum fits its cause', (silence, advice) => {
+  expect(nextStepOf(lineOf({ ...down, silence }, true).problem)).toContain(advice);
+});
+
 test('a closed port of a member in the quorum rules out that it has stopped', () => {
   const { problem } = lineOf({ ...down, silence: 'refused' }, true);
   expect(problem.candidates).toContainEqual(
