@@ -1,4 +1,5 @@
 import { hashOfRow } from '@/lib/access/accounts/audit';
+import { AuditZnodes } from '@/lib/access/accounts/audit-znodes';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { dayMs } from '@/lib/base/duration';
@@ -44,6 +45,10 @@ function fillAudit(db: Db, age: Age): void {
       hash,
     );
   }
+  // A job was interrupted, so no line has its znodes yet.
+  insertRows(db, 'auditRuns', 1, { cluster: "'c0'", job: "'interrupted'", seq: count });
+  const paths = Array.from({ length: 1_000 }, (_, at) => `/app/key-${at}`);
+  new AuditZnodes(db).add({ job: 'interrupted', cluster: 'c0', root: '/app', paths });
   insertRows(db, 'auditSent', 1, { target: "'stdout'", seq: count });
 }
 
@@ -62,6 +67,7 @@ export async function fillAccounts(db: Db, age: Age): Promise<AgedTokens> {
     began,
     seen: began,
   });
+  insertRows(db, 'externalUsers', 200, { way: "'proxy'", name: "'colleague-' || n", groups: "'[]'" });
   const tokenOf = (name: string): string =>
     new Tokens(db).add({ name, owner: null, groups: [], limits: null, ends: null })!;
   return { admin: tokenOf('admin'), narrow: tokenOf('narrow') };
