@@ -46,11 +46,12 @@ export function startChild(command: string, args: readonly string[], options: Ch
   options.input?.pipe(child.stdin!.on('error', () => {}));
   alive.add(child);
   let printed = '';
-  const keep = (chunk: Buffer) => {
-    printed = (printed + chunk.toString('utf8')).slice(-outputCharsMax);
+  const keep = (chunk: string) => {
+    printed = (printed + chunk).slice(-outputCharsMax);
   };
-  child.stdout!.on('data', keep);
-  child.stderr!.on('data', keep);
+  // A chunk can end inside a character.
+  child.stdout!.setEncoding('utf8').on('data', keep);
+  child.stderr!.setEncoding('utf8').on('data', keep);
   const exited = new Promise<number | string>((resolve) => {
     child.once('error', (error) => {
       printed += `\n${error.message}\n`;
