@@ -79,12 +79,15 @@ function observe(entry: ProcessEntry, openLogs: readonly OpenLog[], table: Proce
   const logDirs = openLogs.filter((log) => log.pid === pid).map(({ folder }) => folder);
   const isRefuted = logDirs.some((open) => !dataLogDir.some((one) => isSameFolder(versionOf(one), open)));
   const hasSnapshots = (folder: string): boolean => snapshotsAmong(folder, namesIn(folder)).length > 0;
+  // After a quick restart, its predecessor's last write is within the clocks' error.
+  const isLater = (file: fs.Stats | null): boolean =>
+    file !== null && file.mtimeMs - clockErrorMs > (startedMs ?? 0);
   // A server writes to one log folder, and keeps its last log open.
   const hasOthersLogs = (folder: string): boolean => {
     const logs = logsAmong(folder, namesIn(folder));
     return logDirs.length > 0
       ? logs.length > 0
-      : !isPrivate && logs.some((log) => isSinceStart(attempt(() => fs.statSync(log.path))));
+      : !isPrivate && logs.some((log) => isLater(attempt(() => fs.statSync(log.path))));
   };
   // The edit may name a copy, whose files are as recent as the server's own.
   const isCopy = (folder: string): boolean =>
