@@ -43,6 +43,7 @@ declare module '@/lib/queries/routes' {
     'clusters/[cluster]/create-modes': typeof import('./clusters/[cluster]/create-modes/route');
     'clusters/[cluster]/data': typeof import('./clusters/[cluster]/data/route');
     'clusters/[cluster]/digest': typeof import('./clusters/[cluster]/digest/route');
+    'clusters/[cluster]/encodings': typeof import('./clusters/[cluster]/encodings/route');
     'clusters/[cluster]/ensemble': typeof import('./clusters/[cluster]/ensemble/route');
     'clusters/[cluster]/ensemble/restart': typeof import('./clusters/[cluster]/ensemble/restart/route');
     'clusters/[cluster]/events': typeof import('./clusters/[cluster]/events/route');

@@ -2,7 +2,8 @@
 
 import { useTranslations } from 'use-intl';
 import type { Substitution } from '@/lib/api/comparisons';
-import { decodeAs, textEncodingOf } from '@/lib/data/values/encodings';
+import { textEncodingOf } from '@/lib/data/values/encodings';
+import { decodeAs } from '@/lib/base/decode-text';
 
 export interface SubstitutionsProps {
   /** The value that the plan writes. */

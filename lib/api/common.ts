@@ -9,6 +9,11 @@ export const hexId = z
 export const epochMs = z.number().describe('Milliseconds since 1970');
 export const base64 = z.base64().describe('Bytes in base64');
 export const znodePath = z.string().min(1).max(1_000_000).describe('The absolute path of a znode');
+/** Matches the path and its descendants. `*` matches any one name. */
+export const subtreePath = z
+  .string()
+  .max(10_000)
+  .regex(/^(\/|(\/[^/]+)+)$/, { error: 'must be a path such as /shop/orders or /shop/*/orders' });
 export const version = z.int().min(-1).max(2_147_483_647).describe('The expected version, or -1 for any');
 export const expectedCzxid = hexId
   .optional()

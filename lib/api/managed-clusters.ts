@@ -34,6 +34,7 @@ const refusedKeys: Readonly<Record<string, string>> = {
   auditLogs: fileOnly,
   backups: fileOnly,
   protobuf: fileOnly,
+  encodings: fileOnly,
   checks: fileOnly,
 };
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { base64, epochMs } from './common';
+import { base64, epochMs, subtreePath } from './common';
 import { protoFileBytesMax, protoFilesMax } from './limits';
 
 /**
@@ -7,11 +7,6 @@ import { protoFileBytesMax, protoFilesMax } from './limits';
  * DELETE ?name= removes a file. These settings apply to all users, and do not change the cluster.
  */
 
-/** Matches the path and its descendants. `*` matches any one name. */
-export const protobufPath = z
-  .string()
-  .max(10_000)
-  .regex(/^(\/|(\/[^/]+)+)$/, { error: 'must be a path such as /shop/orders or /shop/*/orders' });
 export const messageName = z
   .string()
   .max(1_000)
@@ -55,7 +50,7 @@ export type AddProtobufFiles = z.infer<typeof addProtobufFiles>;
 export const removeProtobufFile = z.object({ name: z.string() });
 
 /** A null `message` removes the assignment. */
-export const setProtobufPath = z.strictObject({ path: protobufPath, message: messageName.nullable() });
+export const setProtobufPath = z.strictObject({ path: subtreePath, message: messageName.nullable() });
 export type SetProtobufPath = z.infer<typeof setProtobufPath>;
 
 /** The message type that is assigned to a znode's path. It is part of the znode's response. */

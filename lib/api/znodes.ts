@@ -14,6 +14,7 @@ import {
 } from './common';
 import { instance, override } from './instances';
 import { aclEntriesMax, childrenPageMax, listedValuesMax, statsPageMax, ttlMsMax } from './limits';
+import { encoding } from './encodings';
 import { protobufHint } from './protobuf';
 
 /** Larger values are only loaded with `full=1`. */
@@ -51,6 +52,7 @@ export const nodeResponse = z.object({
   /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
   protobuf: protobufHint.nullable(),
+  encoding: encoding.describe('The encoding of text at this path: UTF-8, unless another is declared'),
   provenance,
   certainty: certainty.optional(),
   mayHaveHistory: z.boolean().optional().describe('False if GET changes has no row for the znode'),

@@ -6,6 +6,7 @@ import { clusterColors, clusterLabels, clustersMax } from '@/lib/api/clusters';
 import { clusterId } from '@/lib/api/managed-clusters';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
+import { namedEncoding } from '@/lib/api/encodings';
 import { listedPorts, portCountFault, withPort } from './member-url';
 import { login, accessScopeEntries, publicUrl, roles } from './access-schema';
 import { archiveEntry } from './archive-settings';
@@ -14,7 +15,7 @@ import { destinationEntries } from './backup-destinations';
 import { backupEntries } from './backup-schema';
 import { alertEntry, heartbeatEntry } from './alert-targets';
 import { parseBasePath } from './base-path';
-import { filePath, secretReference } from './fields';
+import { bySubtree, filePath, secretReference } from './fields';
 import { historyEntry } from './history-schema';
 import { kerberosEntry } from './kerberos-schema';
 import { manageEntry } from './manage';
@@ -178,6 +179,7 @@ export const clusterEntry = z.strictObject({
   prometheus: prometheus.optional(),
   backups: backupEntries,
   protobuf: protobufEntry,
+  encodings: bySubtree(namedEncoding).default({}),
   history: historyEntry,
 });
 export type ClusterEntry = z.output<typeof clusterEntry>;

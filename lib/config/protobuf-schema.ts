@@ -1,19 +1,13 @@
 import { z } from 'zod';
-import { messageName, protobufPath } from '@/lib/api/protobuf';
-import { filePath } from './fields';
+import { messageName } from '@/lib/api/protobuf';
+import { bySubtree, filePath } from './fields';
 
 /** `protobuf:` in the configuration file, globally or per cluster: schema files, and message types by path. */
-
-const messagesByPath = z.record(z.string(), messageName).superRefine((messages, context) => {
-  for (const path of Object.keys(messages))
-    for (const { message } of protobufPath.safeParse(path).error?.issues ?? [])
-      context.addIssue({ code: 'custom', path: [path], message, input: path });
-});
 
 export const protobufEntry = z
   .strictObject({
     files: z.array(filePath).max(200).default([]),
-    messages: messagesByPath.default({}),
+    messages: bySubtree(messageName).default({}),
   })
   .optional();
 

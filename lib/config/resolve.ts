@@ -306,6 +306,7 @@ const clusterDefaults = {
   writeProbe: false,
   memberCriticalAfterSeconds: defaultMemberCriticalAfterSeconds,
   backups: [],
+  encodings: [],
   history: defaultHistorySettings,
 } as const;
 
@@ -426,6 +427,7 @@ function clusterOf(
     memberCriticalAfterSeconds: entry.memberCriticalAfterSeconds,
     backups: backupSettingsOf(entry.backups, (folder) => inputs.absolutePath(folder, 'file')),
     protobuf: protobufOf(entry.protobuf, inputs),
+    encodings: Object.entries(entry.encodings).map(([path, encoding]) => ({ path, encoding })),
     history: historyOf(entry.history, `clusters[${index}].history`, inputs, collect),
   };
 }

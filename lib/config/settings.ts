@@ -2,6 +2,7 @@ import type { BackupSettings } from '@/lib/api/backups';
 import type { Check } from '@/lib/api/checks';
 import type { clusterColors, ClusterSource } from '@/lib/api/clusters';
 import type { Member } from '@/lib/base/connection-string';
+import type { Encoding } from '@/lib/base/encodings';
 import type { AccessSettings } from './access-settings';
 import type { AlertTarget, HeartbeatSettings } from './alert-targets';
 import type { ArchiveSettings } from './archive-settings';
@@ -108,6 +109,8 @@ export interface ClusterSettings {
   readonly backups: readonly BackupSettings[];
   /** Protobuf schemas, in addition to those added on the page. */
   readonly protobuf: ProtobufSettings;
+  /** The encodings of subtrees, in addition to those declared on the page. */
+  readonly encodings: readonly { readonly path: string; readonly encoding: Encoding }[];
   readonly history: HistorySettings;
   readonly snapshot?: SnapshotSettings;
 }

@@ -129,6 +129,7 @@ function fillOperations(db: Db, age: Age): void {
   const oneEach = {
     acknowledgedLosses: { state: json({ lossAt: 1, until: 2, awaitsSession: false }) },
     alertsTold: { target: "'removed'", condition: json(alert) },
+    encodings: { path: "'/legacy'", encoding: "'gbk'" },
     landmarks: { path: "'/zookeeper'", made: "'0'" },
     lineages: { newest: "'0x0'" },
     protobufFiles: { name: "'a.proto'", bytes: "CAST('message A {}' AS BLOB)", at: age.now },

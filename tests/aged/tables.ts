@@ -35,6 +35,7 @@ export const smallTables: readonly string[] = [
   'lineages',
   'protobufFiles',
   'protobufPaths',
+  'encodings',
   'recorderFolders',
   'recorders',
   'recoveryStates',

@@ -160,6 +160,9 @@ const cluster: Descriptions = {
     keep: 'Number of files to keep.',
   }),
 
+  encodings:
+    '[Encoding](../use/values.md#encodings) of the values for each path and its subtree, such as `/legacy: gbk`.',
+
   protobuf: 'Protobuf messages for this cluster only.',
   ...below('protobuf', protobuf),
 

@@ -40,6 +40,7 @@ export interface HostOptions {
   readonly juteMaxBuffer?: number;
   readonly adminServer?: string;
   readonly protobuf?: ClusterSettings['protobuf'];
+  readonly encodings?: ClusterSettings['encodings'];
   readonly history?: ClusterSettings['history'];
 }
 
@@ -78,6 +79,7 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
     memberCriticalAfterSeconds: options.memberCriticalAfterSeconds ?? 300,
     prometheus: null,
     backups: [],
+    encodings: options.encodings ?? [],
     protobuf: options.protobuf ?? { files: [], messages: [] },
     history: options.history ?? defaultHistorySettings,
     ssh: null,

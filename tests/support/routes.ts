@@ -81,6 +81,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/protobuf': { files: [{ name: 'a.proto', data: 'bWVzc2FnZSBBIHt9' }] },
   'PUT clusters/[cluster]/protobuf': { ...node, message: 'A' },
   'DELETE clusters/[cluster]/protobuf': null,
+  'PUT clusters/[cluster]/encodings': { ...node, encoding: 'gbk' },
   'POST login': { name: 'ann', password: 'p' },
   'POST logout': null,
   'POST mcp': { jsonrpc: '2.0', id: 1, method: 'tools/list' },

@@ -1,6 +1,6 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
 import { canonical, isAttribute, type Field } from '@/lib/data/formats/field';
-import { encodingName } from '@/lib/data/values/encodings';
+import { encodingName } from '@/lib/base/encodings';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
 import type { ValueRules } from './rules';

@@ -1,8 +1,9 @@
 import { StoredText } from '@/lib/data/formats/stored-text';
-import { encodings, unpackedBytesMax } from '@/lib/data/values/decoded-value';
-import { encodeAs } from '@/lib/data/values/encodings';
+import { unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { guessForm, textAs } from '@/lib/data/values/read';
 import { unpackSync } from '@/lib/data/values/unpack';
+import { encodings } from '@/lib/base/encodings';
+import { encodeAs } from '@/lib/data/values/encode-text';
 import { isMentioned } from './field-pattern';
 import type { Replacement, ValueRules } from './rules';
 import { patternFor } from './substitute';

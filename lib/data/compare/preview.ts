@@ -1,6 +1,6 @@
 import type { DifferencePreview, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { firstChange } from '@/lib/base/text-changes';
-import { encodingName } from '@/lib/data/values/encodings';
+import { encodingName } from '@/lib/base/encodings';
 import { differInEncoding, valueText } from './value-text';
 
 /** Shortens a difference to one line, for a list. Pure. */

@@ -3,13 +3,13 @@ import { formatOf } from '@/lib/data/formats/detect';
 import type { Misread } from '@/lib/data/formats/write/misread';
 import { losesOldParsers } from '@/lib/data/formats/yaml-scalars';
 import { applyEdits, type Edit } from '@/lib/data/formats/edits';
-import type { Encoding } from '@/lib/data/values/decoded-value';
-import { encodeAs } from '@/lib/data/values/encodings';
 import { isMentioned } from './field-pattern';
 import { hidesWords } from './hidden-words';
 import { editsKeepingIgnored, selectedIn, type SelectedText } from './keep-ignored';
 import { hasRules, type FieldRule, type ValueRules } from './rules';
 import { structureOf } from '@/lib/data/formats/structure';
+import type { Encoding } from '@/lib/base/encodings';
+import { encodeAs } from '@/lib/data/values/encode-text';
 import { substituted, type Substituted } from './substitute';
 import { differInEncoding, valueText } from './value-text';
 

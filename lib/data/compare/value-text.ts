@@ -1,6 +1,6 @@
 import { isAscii, isUtf8 } from 'node:buffer';
-import type { Encoding } from '@/lib/data/values/decoded-value';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
+import type { Encoding } from '@/lib/base/encodings';
 
 /** Null if the bytes are not UTF-8. */
 export function utf8TextOf(data: Uint8Array): string | null {

@@ -1,5 +1,7 @@
 import { decodeText } from '@/lib/data/values/bytes';
-import { decodeAs, encodingName, guessEncoding } from '@/lib/data/values/encodings';
+import { guessEncoding } from '@/lib/data/values/encodings';
+import { decodeAs } from '@/lib/base/decode-text';
+import { encodingName } from '@/lib/base/encodings';
 import { importError, type FileText } from './imported';
 
 /**

@@ -9,9 +9,10 @@ import {
   type StoredTextOptions,
   type TextMatch,
 } from '@/lib/data/formats/stored-text';
-import type { Encoding, Schema } from '@/lib/data/values/decoded-value';
+import type { Schema } from '@/lib/data/values/decoded-value';
 import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { nodeName } from '@/lib/protocol/path';
+import type { Encoding } from '@/lib/base/encodings';
 import {
   asUnparsed,
   excerptOf,

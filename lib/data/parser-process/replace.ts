@@ -4,7 +4,7 @@ import { matchesIn, type StoredText, type TextMatch } from '@/lib/data/formats/s
 import type { Misread, WriteOptions } from '@/lib/data/formats/write/misread';
 import type { Insertion } from '@/lib/data/formats/write/parts';
 import { writeMatches } from '@/lib/data/formats/write/write-matches';
-import { encodeAs } from '@/lib/data/values/encodings';
+import { encodeAs } from '@/lib/data/values/encode-text';
 import { hasAny, textsOf, withinLimit, type SearchedZnode } from './patterns';
 
 /** Replaces the matches of a user's pattern in a value. */

@@ -1,24 +1,7 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { FileDescriptorSetSchema, type DescriptorProto } from '@bufbuild/protobuf/wkt';
-import type { ClusterPermissions } from '@/lib/access/roles';
-import { joinPath, pathNames } from '@/lib/protocol/path';
 
 /** Filters the protobuf settings for a user who sees only part of the tree. Pure. */
-
-/** Whether a path pattern, in which `*` matches one name, matches a readable znode or an ancestor of one. */
-export function matchesReadablePath(access: ClusterPermissions, path: string): boolean {
-  const step = (at: string, [name, ...rest]: readonly string[]): boolean => {
-    if (name === undefined) return access.at('read', at) || access.leads('read', at);
-    const shown = access.children('read', at);
-    if (shown !== null && name === '*') {
-      // No role can name a child that ends with `*`, so it represents any child with the prefix.
-      const children = [...shown.literalNames, ...shown.prefixes.map((prefix) => `${prefix}*`)];
-      return children.some((child) => step(joinPath(at, child), rest));
-    }
-    return (shown === null || shown.has(name)) && step(joinPath(at, name), rest);
-  };
-  return step('/', pathNames(path));
-}
 
 const namesIn = (prefix: string, { name, nestedType }: DescriptorProto): string[] => [
   `${prefix}${name}`,

@@ -1,3 +1,5 @@
+import { encodings, type Encoding } from '@/lib/base/encodings';
+
 /** Compressions and other wrappers around bytes. A serialized Java string counts as one. */
 export const packings = [
   'gzip',
@@ -12,21 +14,6 @@ export const packings = [
   'java',
 ] as const;
 export type Packing = (typeof packings)[number];
-
-/** Text encodings, named as in browsers. */
-export const encodings = [
-  'utf-8',
-  'gb18030',
-  'big5',
-  'shift_jis',
-  'euc-jp',
-  'euc-kr',
-  'windows-1252',
-  'windows-1251',
-  'utf-16le',
-  'utf-16be',
-] as const;
-export type Encoding = (typeof encodings)[number];
 
 /**
  * Binary formats that are rendered as text. `schema` is protobuf with a user-defined schema, and `escaped` is text with
@@ -83,6 +70,8 @@ export interface DecodedValue {
   readonly text: string | null;
   /** A packing whose magic number was found, but whose data is corrupt or too large to unpack. */
   readonly stuck: Packing | null;
+  /** The inner bytes are in no known format, and not text in their encoding. `text` can still show them with escapes. */
+  readonly isUndecoded: boolean;
 }
 
 /** The limit for all layers together. It protects against decompression bombs. */

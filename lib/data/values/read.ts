@@ -1,7 +1,8 @@
-import { isReadable } from '@/lib/base/readable';
+import { decodeAs, textIn } from '@/lib/base/decode-text';
+import { encodingName, type Encoding } from '@/lib/base/encodings';
 import { isAvro, readAvro } from './avro';
-import { decodeText, sameBytes } from './bytes';
-import { decodeAs, encodeAs, guessEncoding, isMisreadGbk, mayHaveEncoding } from './encodings';
+import { sameBytes } from './bytes';
+import { encodeAs, lackedCharacter } from './encode-text';
 import { escapeBytes, isMostlyText, unescapeBytes } from './escaped';
 import { isJavaObject, readJavaObject } from './java/stream';
 import { canReplaceIn, writeJavaObject } from './java/write';
@@ -28,6 +29,7 @@ import {
   type BinaryForm,
   type ValueForm,
   type DecodedValue,
+  type Layer,
   type Schema,
 } from './decoded-value';
 import { unpack } from './unpack';
@@ -43,6 +45,8 @@ import type { UnpackZstd } from './zstd';
 export interface ReadValueOptions {
   /** The znode's path. Some formats can only be recognized by it. */
   readonly path?: string;
+  /** The encoding that is declared for that path. */
+  readonly encoding?: Encoding;
   /** The format that the user chose. */
   readonly form?: ValueForm | null;
   readonly bytesMax?: number;
@@ -52,15 +56,25 @@ export interface ReadValueOptions {
   readonly schema?: Schema | null;
 }
 
+/** Java's strings have their own encoding, and Base64 is only recognized around UTF-8. */
+export const encodingInside = (layers: readonly Layer[], declared: Encoding): Encoding =>
+  ['java', 'base64'].includes(layers.at(-1)?.packing ?? '') ? 'utf-8' : declared;
+
 export async function readValue(stored: Uint8Array, options: ReadValueOptions = {}): Promise<DecodedValue> {
   const { path = '', form: chosen = null, bytesMax = unpackedBytesMax, schema = null } = options;
-  const { layers, inner, stuck } = await unpack(stored, bytesMax, options.zstd);
+  const unpacked = { ...(await unpack(stored, bytesMax, options.zstd)), isUndecoded: false };
+  const { layers, inner, stuck } = unpacked;
   const bySchema = chosen === null || chosen === 'schema' ? (schema?.read(inner) ?? null) : null;
-  if (bySchema !== null) return { layers, inner, stuck: null, form: 'schema', text: bySchema };
-  if (chosen !== null) return { layers, inner, stuck, form: chosen, text: textAs(inner, chosen, path) };
+  if (bySchema !== null) return { ...unpacked, stuck: null, form: 'schema', text: bySchema };
+  if (chosen !== null) return { ...unpacked, form: chosen, text: textAs(inner, chosen, path) };
   // A Java object can start like a Java string.
-  const form = stuck === null || stuck === 'java' ? guessForm(inner, path) : null;
-  return { layers, inner, stuck, form, text: form === null ? null : textAs(inner, form, path) };
+  if (stuck !== null && stuck !== 'java') return { ...unpacked, form: null, text: null };
+  const encoding = encodingInside(layers, options.encoding ?? 'utf-8');
+  const form = guessForm(inner, path, encoding);
+  if (form === null) return { ...unpacked, form, text: null, isUndecoded: stuck === null };
+  // Escapes stand in UTF-8, so they are the whole truth only if just control characters need them.
+  const isUndecoded = form === 'escaped' && (encoding !== 'utf-8' || decodeAs(inner, encoding) === null);
+  return { ...unpacked, form, text: textAs(inner, form, path), isUndecoded };
 }
 
 /** The user assigns a schema, and `escaped` is the last resort. */
@@ -160,14 +174,13 @@ const formats: Record<DetectedForm, Format> = {
 const detectedForms = Object.keys(formats) as DetectedForm[];
 const quickChecks = [...new Set(detectedForms.flatMap((form) => formats[form].quickCheck ?? []))];
 
-/** Tries the formats in order of precedence. Returns null if none fits. */
-export function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
-  const plain = decodeText(bytes);
-  if (plain !== null && isReadable(plain)) return isMisreadGbk(plain) ? 'gb18030' : 'utf-8';
+/** Tries text in the declared encoding, then the binary formats in order of precedence. Returns null if none fits. */
+export function guessForm(bytes: Uint8Array, path: string, encoding: Encoding): ValueForm | null {
+  if (textIn(bytes, encoding) !== null) return encoding;
   const detected = detectedForms.find((form) =>
     formats[form].detect(bytes, () => textAs(bytes, form, path) !== null),
   );
-  return detected ?? guessEncoding(bytes) ?? (isMostlyText(bytes) ? 'escaped' : null);
+  return detected ?? (isMostlyText(bytes) ? 'escaped' : null);
 }
 
 /**
@@ -176,7 +189,7 @@ export function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
  */
 export function mayHaveForm(bytes: Uint8Array): boolean {
   if (quickChecks.some((check) => check(bytes))) return true;
-  return bytes.length === 1 || mayHaveEncoding(bytes) || isMostlyText(bytes);
+  return bytes.length === 1 || isMostlyText(bytes);
 }
 
 /** Decodes the bytes in the given format. Returns null if they do not fit. */
@@ -186,7 +199,7 @@ export function textAs(
   path = '',
   schema: Schema | null = null,
 ): string | null {
-  if (isEncoding(form)) return decodeAs(bytes, form) ?? decodeAs(bytes, form, true);
+  if (isEncoding(form)) return decodeAs(bytes, form);
   return attempt(() => {
     if (form === 'schema') return schema?.read(bytes) ?? null;
     return form === 'escaped' ? escapeBytes(bytes) : formats[form].read(bytes, path);
@@ -202,11 +215,11 @@ export type Encode = (text: string) => Uint8Array | null;
 
 /** Returns an encoder, or null if encoding the current text would not reproduce the current bytes. */
 export function encoderOf(
-  { inner, form, text }: DecodedValue,
+  { inner, form, text, isUndecoded }: DecodedValue,
   schema: Schema | null = null,
   path = '',
 ): Encode | null {
-  if (form === null || text === null) return null;
+  if (form === null || text === null || isUndecoded) return null;
   const encode = form === 'schema' ? writerBy(schema) : writerOf(form, inner, path);
   const again = encode === null ? null : encode(text);
   return again !== null && sameBytes(again, inner) ? encode : null;
@@ -246,6 +259,10 @@ const writers: Partial<Record<ValueForm, Write | null>> = {
 
 /** Returns why the text cannot be encoded in the value's format. Returns null if it can, or if there is no message. */
 export function encodingErrorOf(text: string, { inner, form }: DecodedValue, path: string): string | null {
+  if (form !== null && isEncoding(form)) {
+    const lacked = lackedCharacter(text, form);
+    return lacked && `${encodingName(form)} has no ${lacked}`;
+  }
   const write = form === null ? undefined : writers[form];
   try {
     write?.(parsePlain(text), inner, path);

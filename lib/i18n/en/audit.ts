@@ -168,6 +168,7 @@ export const audit = {
     'POST backups/[id]/retention': 'Applied retention to all backups',
     'DELETE backups/[id]/run': 'Stopped backup',
     'DELETE backups/[id]/files/[id]': 'Deleted backup',
+    'PUT encodings': 'Declared an encoding',
     'POST protobuf': 'Added protobuf files',
     'PUT protobuf': 'Set protobuf type',
     'DELETE protobuf': 'Removed protobuf file',

@@ -205,6 +205,8 @@ export const routes = {
     'GET clusters/[cluster]/own-session/identities': 'Lists the identities of the console’s session',
   },
   formats: {
+    'GET clusters/[cluster]/encodings': 'Lists the subtrees whose encoding is declared',
+    'PUT clusters/[cluster]/encodings': 'Declares the encoding of the values in a subtree',
     'GET clusters/[cluster]/protobuf': 'Returns the protobuf message types used to decode values',
     'POST clusters/[cluster]/protobuf': 'Adds protobuf schema files',
     'PUT clusters/[cluster]/protobuf': 'Sets the protobuf message type for the values at a path',

@@ -166,6 +166,7 @@ export const audit = {
     'POST backups/[id]/retention': '对所有备份应用保留策略',
     'DELETE backups/[id]/run': '停止备份',
     'DELETE backups/[id]/files/[id]': '删除备份',
+    'PUT encodings': '声明编码',
     'POST protobuf': '添加 protobuf 文件',
     'PUT protobuf': '设置 protobuf 类型',
     'DELETE protobuf': '删除 protobuf 文件',

@@ -183,6 +183,8 @@ export const routes: Translation<typeof source> = {
     'GET clusters/[cluster]/own-session/identities': '列出控制台会话的身份',
   },
   formats: {
+    'GET clusters/[cluster]/encodings': '列出已声明编码的子树',
+    'PUT clusters/[cluster]/encodings': '声明子树中数据的编码',
     'GET clusters/[cluster]/protobuf': '返回解析数据所用的 protobuf 消息类型',
     'POST clusters/[cluster]/protobuf': '添加 protobuf schema 文件',
     'PUT clusters/[cluster]/protobuf': '设置指定路径的数据所用的 protobuf 消息类型',

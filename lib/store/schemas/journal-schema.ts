@@ -225,4 +225,8 @@ export const journalMigrations: readonly string[] = [
      cluster TEXT NOT NULL, path TEXT NOT NULL, id INTEGER NOT NULL, zxid TEXT NOT NULL, version INTEGER NOT NULL,
      PRIMARY KEY (cluster, path, id)
    );`,
+  // The encodings that users declared for subtrees.
+  `CREATE TABLE encodings (
+     cluster TEXT NOT NULL, path TEXT NOT NULL, encoding TEXT NOT NULL, PRIMARY KEY (cluster, path)
+   ) WITHOUT ROWID;`,
 ];

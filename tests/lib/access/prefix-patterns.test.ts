@@ -13,7 +13,7 @@ import {
 } from '@/lib/access/path-pattern';
 import { intersectPermissions, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
 import { homePathOf, visibilityOf, visibleRoots } from '@/lib/access/visibility';
-import { matchesReadablePath } from '@/lib/data/protobuf/part';
+import { matchesReadablePath } from '@/lib/access/subtree-rules';
 import { isDescendant, isWithin, joinPath } from '@/lib/protocol/path';
 
 /** The model tries every path of a small tree, which is deeper than any pattern and has a name that none spells. */

@@ -36,6 +36,7 @@ const harmless = [
   'POST clusters/[cluster]/protobuf',
   'PUT clusters/[cluster]/protobuf',
   'DELETE clusters/[cluster]/protobuf',
+  'PUT clusters/[cluster]/encodings',
   'POST clusters/[cluster]/stats',
   'POST clusters/[cluster]/values',
   'POST clusters/[cluster]/digest',

@@ -14,7 +14,7 @@ import type { ProtobufResponse } from '@/lib/api/protobuf';
 import { ancestorPaths } from '@/lib/protocol/path';
 import { useChangeProtobuf, useProtobuf } from '@/lib/queries/protobuf';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import { ruleFor } from '@/lib/data/values/proto/rules';
+import { ruleFinder } from '@/lib/data/values/path-rules';
 import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
 import { MessageFiles } from './message-files';
 
@@ -56,7 +56,7 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
   const common = useTranslations('common');
   const toast = useToast();
   const change = useChangeProtobuf(cluster);
-  const rule = ruleFor(known.paths, path);
+  const rule = ruleFinder(known.paths)(path);
   const messages = useMemo(() => known.files.flatMap((file) => file.messages).sort(), [known]);
   const [chosen, setChosen] = useState<string | null>(null);
   const message = chosen ?? rule?.message ?? (messages.length === 1 ? messages[0]! : '');

@@ -1,11 +1,11 @@
 import { excerpts } from '@/lib/base/text-changes';
 import { valuePreview } from '@/lib/data/formats/change-preview';
 import { isEncoding } from '@/lib/data/values/decoded-value';
-import { encodingName } from '@/lib/data/values/encodings';
 import { readValue } from '@/lib/data/values/read';
 import type { UnpackZstd } from '@/lib/data/values/zstd';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
+import { encodingName } from '@/lib/base/encodings';
 import { summarize, type SignedSummary } from './summary';
 
 export interface StoredChange {

@@ -42,6 +42,7 @@ export function noteEnd(context: AuditContext, act: ClusterAction, request: Requ
   const details = {
     request: routeOf(request),
     route: routePatternOf(request),
+    ...context.details,
     ...(error !== null && { code: codeOf(error) }),
   };
   const result = error === null ? 'done' : 'failed';

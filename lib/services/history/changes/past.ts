@@ -42,6 +42,7 @@ import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
 import { historyAt, syncFor, unknownPastError } from '../recorder/time-range';
 import { PointInTimeView, type PastZnode } from './point-in-time';
 import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
+import { encodingAt } from '@/lib/services/core/clusters/encodings';
 
 /** Browses the tree at a point in time, with the same responses as lib/services/tree/browse. */
 
@@ -150,6 +151,7 @@ async function pastValue(
     masked: await gate.isMasked(path),
     ...aclOfPast(image, whole),
     protobuf: await protobufAt(cluster, path),
+    encoding: encodingAt(cluster, path),
     system: client.isSystem(path),
   };
 }

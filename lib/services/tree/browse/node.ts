@@ -15,6 +15,7 @@ import { protobufAt } from '../protobuf/schemas';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { aclView } from '@/lib/protocol/acl';
 import { dataView, provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
+import { encodingAt } from '@/lib/services/core/clusters/encodings';
 
 export interface NodeOptions {
   readonly path: string;
@@ -105,6 +106,7 @@ export function readNode(
       first.stat !== null &&
       (first.stat.aversion !== value.stat.aversion || isRecreated(value.stat.czxid, first.stat));
     const { acl, aclFault } = isOutdated ? await readAcl(client, path) : first;
-    return { path, ...value, masked, acl, aclFault, protobuf, system: client.isSystem(path) };
+    const encoding = encodingAt(cluster, path);
+    return { path, ...value, masked, acl, aclFault, protobuf, encoding, system: client.isSystem(path) };
   });
 }

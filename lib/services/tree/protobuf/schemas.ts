@@ -1,6 +1,6 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
-import { pathPrefixSource } from '@/lib/access/path-pattern';
+import { matchesReadablePath, subtreeRuleSource } from '@/lib/access/subtree-rules';
 import { ApiError } from '@/lib/api/errors';
 import { protoFilesMax } from '@/lib/api/limits';
 import type { AddProtobufFiles, ProtobufHint, ProtobufResponse, SetProtobufPath } from '@/lib/api/protobuf';
@@ -10,14 +10,13 @@ import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
-import { pathNames } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 import { configuredFiles } from './configured';
 import { protoErrorText, type ProtoFileError } from '@/lib/data/protobuf/file-error';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
-import { ruleFor, type Rule } from '@/lib/data/values/proto/rules';
-import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';
+import { ruleFinder } from '@/lib/data/values/path-rules';
+import { forgetFile, storeFiles, storeRule, storedFiles, storedRules, type Rule } from './store';
 
 /**
  * The protobuf schemas that users added, in the configuration or on the page, and the message type for each path. They
@@ -77,7 +76,7 @@ function rulesOf({ id, protobuf }: ClusterSettings): Rule[] {
 
 /** Returns the message type for a path, or null if no rule matches. */
 export async function protobufAt(cluster: ClusterSettings, path: string): Promise<ProtobufHint | null> {
-  const rule = ruleFor(rulesOf(cluster), path);
+  const rule = ruleFinder(rulesOf(cluster))(path);
   if (rule === null) return null;
   const { revision, pool } = await loadedSchemas(cluster);
   const { message } = rule;
@@ -99,16 +98,12 @@ export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> 
   if (rules.length === 0) return { set: null, messageAt: () => null, hints: [] };
   const { set, defined } = (await loadedSchemas(cluster)).pool;
   const names = new Set(defined);
+  const ruleAt = ruleFinder(rules);
   const messageAt = (path: string): string | null => {
-    const message = ruleFor(rules, path)?.message;
+    const message = ruleAt(path)?.message;
     return message !== undefined && names.has(message) ? message : null;
   };
-  const hints = rules.map(({ path }) =>
-    pathPrefixSource(
-      cluster.chroot,
-      pathNames(path).map((name) => (name === '*' ? null : name)),
-    ),
-  );
+  const hints = rules.map(({ path }) => subtreeRuleSource(cluster.chroot, path));
   return { set, messageAt, hints };
 }
 
@@ -117,8 +112,7 @@ export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResp
   const all = await allProtobuf(cluster);
   const access = currentPermissions(cluster.id);
   if (access.hasAll('read')) return all;
-  const { matchesReadablePath: mayConcern } = await import('@/lib/data/protobuf/part');
-  const paths = all.paths.filter(({ path }) => mayConcern(access, path));
+  const paths = all.paths.filter(({ path }) => matchesReadablePath(access, path));
   const messages = new Set(paths.map(({ message }) => message));
   const part = await parseOne('protobufPart', (await loadedSchemas(cluster)).pool.set, [...messages]);
   return {

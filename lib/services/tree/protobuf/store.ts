@@ -1,6 +1,10 @@
 import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { Rule } from '@/lib/data/values/proto/rules';
+
+export interface Rule {
+  readonly path: string;
+  readonly message: string;
+}
 
 export interface StoredFile {
   readonly name: string;

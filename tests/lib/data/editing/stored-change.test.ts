@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reviewStored } from '@/lib/data/editing/review/stored-change';
 import { unpackZstd } from '@/lib/data/parser-process/zstd';
-import { encodeAs } from '@/lib/data/values/encodings';
+import { encodeAs } from '@/lib/data/values/encode-text';
 
 const gbk = (text: string) => encodeAs(text, 'gb18030')!;
 

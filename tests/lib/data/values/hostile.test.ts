@@ -5,11 +5,11 @@ import { deflateSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
 import { isReadable } from '@/lib/base/readable';
-import { encodeAs } from '@/lib/data/values/encodings';
 import { readValueWithZstd } from '@/lib/data/parser-process/zstd';
 import { encoderOf, readValue, textAs } from '@/lib/data/values/read';
 import { forms, isEncoding, unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
+import { encodeAs } from '@/lib/data/values/encode-text';
 
 /** No malformed value may hang the reader or exceed the size limit. A hang fails the test by timeout. */
 

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { makePool } from '@/lib/data/protobuf/pool';
 import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
-import { ruleFor } from '@/lib/data/values/proto/rules';
+import { ruleFinder } from '@/lib/data/values/path-rules';
 import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
 import { encoderOf, readValue } from '@/lib/data/values/read';
 import { nodeBytes, orderBytes, shopFiles, textFile } from '../../../support/protobuf';
@@ -73,13 +73,13 @@ test('the rule with the most specific path wins', () => {
     path,
     message: `for ${path}`,
   }));
-  const pathFor = (path: string) => ruleFor(rules, path)?.path;
+  const pathFor = (path: string) => ruleFinder(rules)(path)?.path;
   expect(pathFor('/shop/orders/17')).toBe('/shop/orders');
   expect(pathFor('/shop/orders/old/3')).toBe('/shop/orders/old');
   expect(pathFor('/depot/orders/17')).toBe('/*/orders');
   expect(pathFor('/shop/ordersome')).toBe('/shop');
   expect(pathFor('/')).toBe('/');
-  expect(ruleFor(rules.slice(1), '/other')).toBeNull();
+  expect(ruleFinder(rules.slice(1))('/other')).toBeNull();
 });
 
 test('the reader never hangs or throws on a malformed value', async () => {

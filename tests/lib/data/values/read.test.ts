@@ -2,10 +2,10 @@ import { deflateSync, gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { readValueWithZstd } from '@/lib/data/parser-process/zstd';
 import { encodeText, toBase64 } from '@/lib/data/values/bytes';
-import { encodeAs } from '@/lib/data/values/encodings';
 import { encoderOf, readValue } from '@/lib/data/values/read';
-import type { Encoding } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
+import { encodeAs } from '@/lib/data/values/encode-text';
+import type { Encoding } from '@/lib/base/encodings';
 
 const hex = (digits: string): Uint8Array => Uint8Array.from(Buffer.from(digits.replace(/\s/g, ''), 'hex'));
 const plain = (bytes: Uint8Array): Uint8Array => new Uint8Array(bytes);

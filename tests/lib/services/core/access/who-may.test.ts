@@ -125,6 +125,8 @@ DELETE clusters/[cluster]/notes/[id]                    login      no         no
 GET    clusters/[cluster]/overview                      login      yes        yes        yes        yes
 GET    clusters/[cluster]/own-session/ephemerals        login      yes        yes        yes        yes
 GET    clusters/[cluster]/own-session/identities        login      no         yes        yes        yes
+GET    clusters/[cluster]/encodings                     login      yes        yes        yes        yes
+PUT    clusters/[cluster]/encodings                     login      no         no         yes        yes
 GET    clusters/[cluster]/protobuf                      login      yes        yes        yes        yes
 POST   clusters/[cluster]/protobuf                      login      no         no         no         yes
 PUT    clusters/[cluster]/protobuf                      login      no         no         yes        yes

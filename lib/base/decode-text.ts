@@ -1,0 +1,28 @@
+import { TextDecoder } from '@exodus/bytes/encoding-browser.js';
+import type { Encoding } from './encodings';
+import { isReadable } from './readable';
+
+/** Turns bytes into text. Pages use the browser's tables, and Node gets the same ones from the library. */
+
+const decoders = new Map<Encoding, InstanceType<typeof TextDecoder>>();
+
+/** Keeps a byte order mark. Returns null if the bytes are not valid in the encoding. */
+export function decodeAs(bytes: Uint8Array, encoding: Encoding): string | null {
+  // The standard of browsers reads Latin-1 as Windows-1252, which has letters where Java has none.
+  if (encoding === 'iso-8859-1' && bytes.some((byte) => byte >= 0x80 && byte < 0xa0)) return null;
+  const decoder = decoders.get(encoding) ?? new TextDecoder(encoding, { fatal: true, ignoreBOM: true });
+  decoders.set(encoding, decoder);
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    // Some browsers keep the rest of a failed input.
+    decoders.delete(encoding);
+    return null;
+  }
+}
+
+/** Also returns null for binary data that happens to be valid in the encoding. */
+export function textIn(bytes: Uint8Array, encoding: Encoding): string | null {
+  const text = decodeAs(bytes, encoding);
+  return text !== null && isReadable(text) ? text : null;
+}
