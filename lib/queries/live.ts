@@ -20,7 +20,7 @@ import { LiveClient, initialLiveState, watchKey, type LiveMessage, type LiveStat
 import { FeedStore, coveredBy } from './live-feed';
 import { LiveUpdates } from './live-updates';
 import { loginGate } from './login-gate';
-import { onMaskChange } from './masks';
+import { onValuesOutdated } from './outdated-values';
 import { usePointInTime } from './point-in-time';
 import { ReconnectRefetcher } from './reconnect-refetcher';
 import { useRefreshEvery } from './refresh';
@@ -73,7 +73,7 @@ export function LiveProvider({
       client.stop();
     };
   }, [live, updates, queryClient, cluster]);
-  useEffect(() => onMaskChange(live.rows.forgetValues), [live]);
+  useEffect(() => onValuesOutdated(live.rows.forgetValues), [live]);
   return createElement(LiveContext.Provider, { value: live }, children);
 }
 

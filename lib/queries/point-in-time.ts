@@ -1,7 +1,7 @@
 'use client';
 
 import { createContext, createElement, useContext, useEffect, useMemo, type ReactNode } from 'react';
-import { onMaskChange } from './masks';
+import { onValuesOutdated } from './outdated-values';
 import { RowStats } from './row-stats';
 
 /** The point in time at which the tree is shown. Past data never changes, so nothing is watched. */
@@ -27,6 +27,6 @@ export function PointInTimeProvider({ cluster, at, children }: PointInTimeProvid
     () => (at === null ? null : { at, rows: new RowStats(cluster, () => undefined, at) }),
     [cluster, at],
   );
-  useEffect(() => (value === null ? undefined : onMaskChange(value.rows.forgetValues)), [value]);
+  useEffect(() => (value === null ? undefined : onValuesOutdated(value.rows.forgetValues)), [value]);
   return createElement(PointInTimeContext.Provider, { value }, children);
 }

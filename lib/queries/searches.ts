@@ -3,7 +3,7 @@ import { useEffect, useState } from 'react';
 import { isApiError } from '@/lib/api/errors';
 import type { SearchRequest, SearchView } from '@/lib/api/searches';
 import { api, apiKey } from './api';
-import { onMaskChange } from './masks';
+import { onValuesOutdated } from './outdated-values';
 import { useRun } from './run';
 
 const debounceMs = 300;
@@ -45,7 +45,7 @@ export function useLiveSearch(
   const key = JSON.stringify(request);
   const [attempt, setAttempt] = useState<Attempt>({ key, isWhole: false, adopted });
   if (attempt.key !== key) setAttempt({ key, isWhole: false });
-  useEffect(() => onMaskChange(() => setAttempt({ key, isWhole: false })), [key]);
+  useEffect(() => onValuesOutdated(() => setAttempt({ key, isWhole: false })), [key]);
   const [started, setStarted] = useState<Started | null>(null);
   const current = started?.attempt === attempt ? started : null;
   const id = attempt.adopted ?? current?.id ?? null;
