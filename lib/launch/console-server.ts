@@ -6,6 +6,7 @@ import { isApiUrl, resolveAddress } from './addresses';
 import { builtBasePath } from './built-base-path.ts';
 import {
   applyForwardedHeaders,
+  checkLoginHeaders,
   normalizeRequestTarget,
   trustedAddresses,
   withoutPrefix,
@@ -113,6 +114,7 @@ export class ConsoleServer {
     let forwarded: Forwarded;
     try {
       forwarded = applyForwardedHeaders(request, this.trusts, this.host.settings.basePath);
+      checkLoginHeaders(request, this.host.settings);
     } catch (error) {
       if (error instanceof RangeError) return refuse(response, 'BAD_REQUEST', error.message);
       throw error;

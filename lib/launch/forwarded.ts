@@ -1,7 +1,9 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import { BlockList, isIP } from 'node:net';
+import { notUtf8Message, textOfHeader } from '@/lib/access/header-text';
 import { parseBasePath } from '@/lib/config/base-path';
 import { remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
+import type { ConsoleSettings } from '@/lib/config/settings';
 
 /**
  * Handles the headers of trusted proxies: the base path (X-Forwarded-Prefix), the host name (X-Forwarded-Host) and the
@@ -65,6 +67,15 @@ export function applyForwardedHeaders(
   const parsed = parseBasePath(forwardedPrefix);
   if (parsed.fault === null) return { prefix: parsed.path, innerHosts };
   throw new RangeError(`X-Forwarded-Prefix "${forwardedPrefix.slice(0, 200)}" ${parsed.fault}.`);
+}
+
+/** Throws a RangeError if a trusted proxy's login is not UTF-8. A page would otherwise only ask the user to log in. */
+export function checkLoginHeaders({ headers }: IncomingMessage, { access }: ConsoleSettings): void {
+  const proxy = access.login?.proxy ?? null;
+  if (proxy === null || headers[trustedProxyHeader] === undefined) return;
+  for (const name of [proxy.userHeader, proxy.groupsHeader])
+    if (name !== null && textOfHeader(String(headers[name.toLowerCase()] ?? '')) === null)
+      throw new RangeError(notUtf8Message(name));
 }
 
 interface Hops {

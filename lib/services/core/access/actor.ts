@@ -4,7 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import { reasonHeader, reasonLengthMax } from '@/lib/api/reason';
 import { consoleHost, remoteAddressHeader } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
-import { textOfHeader } from './header-text';
+import { userIn } from './header-names';
 import { personOf } from './identify';
 import { oneLine } from './one-line';
 import type { Person } from './person';
@@ -58,8 +58,7 @@ function reasonOf(request: Request): string | null {
 
 function nameInHeader(request: Request): string | null {
   const { userHeader } = consoleHost().settings;
-  const name = userHeader === null ? null : request.headers.get(userHeader);
-  return name === null ? null : [...oneLine(textOfHeader(name))].slice(0, nameLengthMax).join('') || null;
+  return userHeader === null ? null : userIn(userHeader, request.headers.get(userHeader), nameLengthMax);
 }
 
 export function actorOf(request: Request): Actor {

@@ -1,14 +1,15 @@
 import { namesInJson } from '@/lib/access/claims';
-import { textOfHeader } from './header-text';
-import { oneLine } from './one-line';
 
 /** Reads the groups in a proxy's header. A separator that is quoted or escaped is part of a name. */
+
+/** Unlike `trim`, keeps a no-break space, which makes another name. */
+const withoutBlanks = (text: string): string => /[^ \t](?:.*[^ \t])?/s.exec(text)?.[0] ?? '';
 
 function split(text: string, separator: string): string[] {
   const mark = `\\x${separator.charCodeAt(0).toString(16)}`;
   const item = new RegExp(` *"((?:\\\\.|[^"\\\\])*)" *(?=${mark}|$)|(?:\\\\.?|[^${mark}\\\\])+`, 'g');
   return [...text.matchAll(item)].map(
-    ([whole, inQuotes]) => inQuotes?.replace(/\\(["\\])/g, '$1') ?? whole.replace(/^ +/, ''),
+    ([whole, inQuotes]) => inQuotes?.replace(/\\(["\\])/g, '$1') ?? withoutBlanks(whole),
   );
 }
 
@@ -26,12 +27,9 @@ function withWholeDns(names: readonly string[]): string[] {
   return whole;
 }
 
-export function groupsOfHeader(header: string, separator: string): readonly string[] {
-  const text = textOfHeader(header);
-  // Percent-escapes are decoded after the split, because %2C is a comma within a name.
-  const listed = (): string[] =>
-    /%[\da-f]{2}/i.test(header) ? split(header, separator).map(textOfHeader) : split(text, separator);
+export function groupsOfHeader(text: string, separator: string): readonly string[] {
+  const listed = (): string[] => split(text, separator);
   const names =
-    namesInJson(text) ?? (separator === ',' && !header.includes('"') ? withWholeDns(listed()) : listed());
-  return names.map((name) => oneLine(name)).filter((name) => name !== '');
+    namesInJson(text) ?? (separator === ',' && !text.includes('"') ? withWholeDns(listed()) : listed());
+  return names.filter((name) => name !== '');
 }

@@ -7,9 +7,7 @@ import { cookieValue } from '@/lib/base/cookie';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 import { accounts } from './accounts';
-import { groupsOfHeader } from './header-groups';
-import { textOfHeader } from './header-text';
-import { oneLine } from './one-line';
+import { groupsIn, userIn } from './header-names';
 import type { Person } from './person';
 
 /** Identifies the caller by a token, by a trusted proxy's headers, or by the console's login cookie. */
@@ -103,7 +101,7 @@ function byProxy(request: RequestWithHeaders): Person | null {
   const sent = [userHeader, groupsHeader].map((name) => (name === null ? null : request.headers.get(name)));
   const separator = proxy.groupsSeparator ?? (groupsHeader?.startsWith('x-authentik-') ? '|' : ',');
   const person = knownPerson(JSON.stringify([userHeader, separator, sent]), () =>
-    personFromHeaders(userHeader, separator, sent),
+    personFromHeaders(userHeader, groupsHeader ?? '', separator, sent),
   );
   const { user, groups } = person.claims;
   if (user === null) return null;
@@ -116,16 +114,17 @@ function byProxy(request: RequestWithHeaders): Person | null {
 /** Builds a person from the proxy's headers. `claims.user` is null if they name no user. */
 function personFromHeaders(
   userHeader: string,
+  groupsHeader: string,
   separator: string,
-  [user, all]: readonly (string | null)[],
+  [user = null, all = null]: readonly (string | null)[],
 ): Person {
-  const groups = groupsOfHeader(all ?? '', separator).slice(0, groupsMax);
-  const name = oneLine(textOfHeader(user ?? '')).slice(0, nameLengthMax);
+  const groups = groupsIn(groupsHeader, all, separator).slice(0, groupsMax);
+  const name = userIn(userHeader, user, nameLengthMax);
   return {
-    claims: { user: name === '' ? null : name, groups, token: null },
+    claims: { user: name, groups, token: null },
     limits: null,
     way: 'proxy',
-    facts: { [userHeader]: name },
+    facts: { [userHeader]: name ?? '' },
   };
 }
 

@@ -30,6 +30,14 @@ test('ignores a proxy’s own token, but always validates a console token', () =
   expect(() => claimsOf(loggedIn)).toThrow('not known here');
 });
 
+test('a name that is not UTF-8 is refused, and no other login takes its place', () => {
+  const id = accounts().logins.begin({ name: 'bob', groups: [], way: 'ldap', facts: {}, address: null });
+  for (const header of ['x-forwarded-user', 'x-forwarded-groups'])
+    expect(() =>
+      claimsOf({ ...asUser('ann'), cookie: `${loginCookie()}=${id}`, [header]: 'Jos\xe9' }),
+    ).toThrow(`The header ${header} is not UTF-8.`);
+});
+
 test.each([
   ['x-forwarded-groups', undefined, ['a|b', 'c;d']],
   ['x-authentik-groups', undefined, ['a', 'b,c;d']],
@@ -47,8 +55,7 @@ test.each([
   ['dev, /company/sre,,role:admin', ['dev', '/company/sre', 'role:admin']],
   ['["dev","not, sre"]', ['dev', 'not, sre']],
   ['dev, "not, sre"', ['dev', 'not, sre']],
-  ['not%2Csre,%E8%BF%90%E7%BB%B4', ['not,sre', '运维']],
-  ['=?utf-8?q?Zo=C3=AB,sre?=', ['Zoë', 'sre']],
+  ['not%2Csre,运维', ['not%2Csre', '运维']],
   ['CORP\\sre,dev', ['CORP\\sre', 'dev']],
   ['dev,CN=not\\, sre,OU=g,DC=a,DC=b,cn=ops,dc=a', ['dev', 'CN=not\\, sre,OU=g,DC=a,DC=b', 'cn=ops,dc=a']],
 ])('the header %s has the groups %j', (header, groups) => {
