@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { isatty } from 'node:tty';
-import { decodeText } from '@/lib/store/files/text-file';
+import { FileEncodingError, fileText } from '@/lib/base/file-text';
 import { FileError, isStandardInput, isStream } from './file-names';
 import { systemReason } from './sentence';
 import { temporaryFolder } from './temporary-folder';
@@ -31,21 +31,29 @@ const ownDescriptors = '/proc/self/fd';
 
 export const inputNameOf = (given: string): string => (given === '-' ? 'standard input' : given);
 
-const streamTexts = new Map<string, string>();
+const streamBytes = new Map<string, Buffer>();
+
+function bytesOf(given: string): Buffer {
+  const bytes = streamBytes.get(given) ?? fs.readFileSync(isStandardInput(given) ? 0 : given);
+  if (!isStream(given)) return bytes;
+  // The program that should have written it has failed.
+  if (bytes.length === 0) throw new FileError(inputNameOf(given), 'read', 'it is empty');
+  streamBytes.set(given, bytes);
+  return bytes;
+}
 
 /** Reads a small text, such as a key, without a copy on the disk. Can be repeated. */
-export function readInputText(given: string): string {
-  const text = streamTexts.get(given) ?? decodeText(fs.readFileSync(isStandardInput(given) ? 0 : given));
-  if (!isStream(given)) return text;
-  // The program that should have written it has failed.
-  if (text === '') throw new FileError(inputNameOf(given), 'read', 'it is empty');
-  streamTexts.set(given, text);
-  return text;
+export function readInputText(given: string, decode = fileText): string {
+  try {
+    return decode(bytesOf(given));
+  } catch (error) {
+    throw error instanceof FileEncodingError ? new FileError(inputNameOf(given), 'read', error) : error;
+  }
 }
 
 /** Call this before signals are caught, because they would wait for a read that blocks. */
 export function readStreamTexts(names: readonly (string | undefined)[]): void {
-  for (const name of names) if (name !== undefined && isStream(name)) readInputText(name);
+  for (const name of names) if (name !== undefined && isStream(name)) bytesOf(name);
 }
 
 async function* chunksOf(given: string): AsyncGenerator<Buffer> {

@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { encodingErrorIn } from '@/lib/base/file-text';
 import { type ConfigIssue, configIssuesOf } from './errors';
 
 /** Collects configuration errors, so that all of them are reported at once. */
@@ -40,11 +41,16 @@ export class ConfigIssueCollector {
     return undefined;
   }
 
-  /** Returns the result of `read`. If it throws, records `file` as missing and returns null. */
+  /** Returns the result of `read`. If it throws, records `file` as missing or invalid, and returns null. */
   attempt(source: string, field: string, file: string, read: () => string): string | null {
     try {
       return read();
     } catch (error) {
+      const invalid = encodingErrorIn(error);
+      if (invalid !== null) {
+        this.faults.push({ source, field, message: `${file}, ${invalid.message}` });
+        return null;
+      }
       const { code, message, path } = error as NodeJS.ErrnoException;
       const text = `${path ?? file} cannot be read (${code ?? message})`;
       this.addMissing({ source, field, message: text }, file);

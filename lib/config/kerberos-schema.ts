@@ -1,5 +1,6 @@
 import { homedir } from 'node:os';
 import { z } from 'zod';
+import { foreignText, type FileDecoder } from '@/lib/base/file-text';
 import { cacheFileOf, splitCacheName } from '@/lib/sasl/kerberos/cache-names';
 import { KerberosError } from '@/lib/sasl/kerberos/error';
 import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
@@ -50,7 +51,7 @@ export interface KerberosSettings {
 
 interface Paths {
   readonly absolutePath: (path: string) => string;
-  readonly readText: (path: string) => string;
+  readonly readText: (path: string, decode?: FileDecoder) => string;
   /** Called for each file that the login needs, before it is read. */
   readonly onFile?: (path: string) => void;
 }
@@ -66,7 +67,7 @@ function loginOf(entry: KerberosEntry, { absolutePath, readText }: Paths): Kerbe
     return { principal: named, secret: { kind: 'cache', path }, krb5Conf };
   }
   const { jaas, section } = entry;
-  const module = parseJaas(readText(jaas)).get(section)?.[0];
+  const module = parseJaas(readText(jaas, foreignText)).get(section)?.[0];
   if (module === undefined) return `${jaas} has no section ${section}`;
   if (!isKerberosModule(module.name))
     return `section ${section} of ${jaas} logs in by ${module.name}; for a password, set sasl instead`;

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto';
+import { foreignText } from '@/lib/base/file-text';
 import type { RuleScope } from '@/lib/access/roles';
 import type { LoginEntry } from './access-schema';
 import type { AccessSettings, LdapLogin, LoginSettings, OidcLogin } from './access-settings';
@@ -123,7 +124,7 @@ function ldapAuthorityOf(name: string, inputs: AccessInputs, collect: ConfigIssu
   const field = 'login.ldap.ca';
   return readOrKeep({ field, reference: name }, inputs, collect, ({ file, readText }, issues) =>
     issues.attempt(file?.name ?? '', field, name, () => {
-      const text = readText(name);
+      const text = readText(name, foreignText);
       new X509Certificate(text);
       return text;
     }),

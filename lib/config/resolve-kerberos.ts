@@ -1,3 +1,4 @@
+import { foreignText } from '@/lib/base/file-text';
 import type { ConfigIssueCollector } from './collector';
 import { type KerberosEntry, type KerberosSettings, kerberosSettingsOf } from './kerberos-schema';
 import { readOrKeep } from './secret-memory';
@@ -33,7 +34,7 @@ function readKerberos(
     // Kerberos reads its files itself, but only `readText` has them watched for a reload.
     onFile(name: string): void {
       try {
-        if (readText(name) === '') missing.push(name);
+        if (readText(name, foreignText) === '') missing.push(name);
       } catch {
         missing.push(name);
       }

@@ -1,10 +1,11 @@
+import { foreignText, type FileDecoder } from '@/lib/base/file-text';
 import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry, ConfigFile } from './file-schema';
 import { protobufSettingsOf, type ProtobufSettings } from './protobuf-schema';
 
 interface Inputs {
   readonly file: { readonly name: string; readonly content: ConfigFile } | null;
-  readonly readText: (path: string) => string;
+  readonly readText: (path: string, decode?: FileDecoder) => string;
   readonly absolutePath: (name: string, from: 'file') => string;
 }
 
@@ -21,7 +22,8 @@ export function checkProtobufFiles({ file, readText }: Inputs, collect: ConfigIs
       const field = `${at === 0 ? '' : `clusters[${at - 1}].`}protobuf.files[${index}]`;
       collect.attempt(file?.name ?? '', field, name, () => {
         try {
-          return readText(name);
+          // It may be a binary descriptor set. The parser checks the text.
+          return readText(name, foreignText);
         } catch (error) {
           if ((error as NodeJS.ErrnoException).code === 'EISDIR') return '';
           throw error;

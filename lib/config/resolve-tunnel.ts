@@ -1,3 +1,4 @@
+import { foreignText } from '@/lib/base/file-text';
 import type { ConfigIssueCollector } from './collector';
 import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
@@ -13,7 +14,7 @@ interface Inputs extends SecretInputs {
 function checkKeyFile(name: string, field: string, inputs: Inputs, collect: ConfigIssueCollector): void {
   const source = inputs.file?.name ?? '';
   readOrKeep<Inputs, boolean>({ field, reference: name }, inputs, collect, ({ readText }, issues, hadKey) => {
-    const text = issues.attempt(source, field, name, () => readText(name));
+    const text = issues.attempt(source, field, name, () => readText(name, foreignText));
     if (hadKey === true && text?.trim() === '')
       issues.addMissing({ source, field, message: `${name} is empty` }, name);
     return text !== null && text.trim() !== '';
@@ -34,7 +35,9 @@ export function sshOf(
   if (keyFile?.startsWith('~') === false) checkKeyFile(keyFile, `${field}.keyFile`, inputs, collect);
   // This file is never kept: without it, new connections would take the secrets to other hosts.
   if (typeof config === 'string' && !config.startsWith('~'))
-    collect.attempt(inputs.file?.name ?? '', `${field}.config`, config, () => inputs.readText(config));
+    collect.attempt(inputs.file?.name ?? '', `${field}.config`, config, () =>
+      inputs.readText(config, foreignText),
+    );
   return {
     jump,
     keyFile: keyFile === undefined ? null : file(keyFile),

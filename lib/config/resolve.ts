@@ -1,3 +1,4 @@
+import type { FileDecoder } from '@/lib/base/file-text';
 import { type ConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
@@ -64,7 +65,7 @@ export interface ConfigInputs {
   /** The parsed file and its name, or null without one. */
   readonly file: { readonly name: string; readonly content: ConfigFile } | null;
   /** Reads a text file. Relative paths start at the configuration file's folder. */
-  readonly readText: (path: string) => string;
+  readonly readText: (path: string, decode?: FileDecoder) => string;
   /** Resolves a path against the working directory or the configuration file's folder. */
   readonly absolutePath: (path: string, from: 'workingDirectory' | 'file') => string;
   /** The default data folder. Without this, it is `./data`. */

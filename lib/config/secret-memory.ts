@@ -1,3 +1,4 @@
+import type { FileDecoder } from '@/lib/base/file-text';
 import { ConfigIssueCollector } from './collector';
 import type { ConfigIssue } from './errors';
 
@@ -23,7 +24,7 @@ interface RememberedSecret {
 }
 
 export interface MemoryInputs {
-  readonly readText: (path: string) => string;
+  readonly readText: (path: string, decode?: FileDecoder) => string;
   readonly memory?: SecretMemory | undefined;
   /** Set by `ownedBy`. Without it, nothing is remembered. */
   readonly owner?: string | undefined;
@@ -102,9 +103,9 @@ export function readOrKeep<Inputs extends MemoryInputs, Value>(
   const key = keyOf(owner, use);
   const last = memory.recall(key);
   const files = new Set<string>();
-  const readText = (name: string): string => {
+  const readText = (name: string, decode?: FileDecoder): string => {
     files.add(name);
-    return inputs.readText(name);
+    return inputs.readText(name, decode);
   };
   const own = new ConfigIssueCollector();
   const value = read({ ...inputs, readText, owner: undefined }, own, last?.value as Value | undefined);

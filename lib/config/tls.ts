@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { createSecureContext } from 'node:tls';
+import { foreignText } from '@/lib/base/file-text';
 import { weakTlsMessage } from '@/lib/base/weak-tls';
 import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
@@ -43,7 +44,9 @@ function readPem(files: PemFiles, field: string, inputs: PemInputs, collect: Con
     const path = files[name];
     if (path === undefined) return null;
     const where = `${field}.${name}`;
-    const text = collect.attempt(source, where, path, () => inputs.readText(path).replaceAll(/\r\n?/g, '\n'));
+    const text = collect.attempt(source, where, path, () =>
+      inputs.readText(path, foreignText).replaceAll(/\r\n?/g, '\n'),
+    );
     if (text === null || header.test(text)) return text;
     const issue = { source, field: where, message: `${path} holds no PEM text` };
     if (text.trim() === '') collect.addMissing(issue, path);

@@ -1,4 +1,5 @@
 import { parseDocument } from 'yaml';
+import { FileEncodingError } from '@/lib/base/file-text';
 import type { ConfigurationStatus, MissingSecret } from '@/lib/api/configuration';
 import { clock } from '@/lib/config/clock';
 import { ConfigError, type ConfigIssue } from '@/lib/config/errors';
@@ -164,6 +165,7 @@ const withoutLine = (message: string): string =>
 
 function issuesOf(error: unknown): readonly ConfigIssue[] {
   if (error instanceof ConfigError) return error.faults;
+  if (error instanceof FileEncodingError) return [{ source: '', field: '', message: error.message }];
   const reason = (error as NodeJS.ErrnoException).code ?? (error as Error).message;
   return [{ source: '', field: '', message: `The file cannot be read (${reason}).` }];
 }

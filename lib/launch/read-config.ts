@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { isatty } from 'node:tty';
+import { encodingErrorIn, type FileDecoder } from '@/lib/base/file-text';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { ConfigIssueCollector } from '@/lib/config/collector';
 import { ConfigError } from '@/lib/config/errors';
@@ -29,7 +30,7 @@ export function configInputs(
   env: NodeJS.ProcessEnv,
   workingDir: string,
   defaultDataDir?: () => string,
-  read: (file: string) => string = readInputText,
+  read: (file: string, decode?: FileDecoder) => string = readInputText,
 ): ConfigInputs {
   const named = options.config ?? (env.ZOODECK_CONFIG || undefined);
   refuseDash('--data', options.data, 'a folder');
@@ -46,7 +47,7 @@ export function configInputs(
             name: named ?? '',
             content: parseConfigFile(named ?? '', readFile(named === '-' ? named : file, read)),
           },
-    readText: (name) => read(path.resolve(path.dirname(file ?? workingDir), name)),
+    readText: (name, decode) => read(path.resolve(path.dirname(file ?? workingDir), name), decode),
     absolutePath: (name, from) =>
       path.resolve(from === 'file' && file !== null ? path.dirname(file) : workingDir, name),
   };
@@ -83,7 +84,7 @@ export function readConfig(
   adjust = (settings: ConsoleSettings): ConsoleSettings => settings,
 ): Resolved & { readonly movable: MovablePorts; readonly reloader: ConfigReloader | null } {
   const files = new WatchedFiles();
-  const read = (file: string): string => files.read(file);
+  const read = (file: string, decode?: FileDecoder): string => files.read(file, decode);
   const given = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
   // Without --data, `open` uses a temporary folder.
   const isTrial = (!options.open || options.data !== undefined) && isTrialFolder(dataDirOf(given));
@@ -109,6 +110,8 @@ function readFile(file: string, read: (file: string) => string): string {
   try {
     return read(file);
   } catch (cause) {
+    const invalid = encodingErrorIn(cause);
+    if (invalid !== null) throw new ConfigError([{ source: file, field: '', message: invalid.message }]);
     const reason = (cause as NodeJS.ErrnoException).code ?? String(cause);
     throw new StartupError(`The configuration file ${file} cannot be read (${reason}).`, { cause });
   }

@@ -1,6 +1,6 @@
-import { statSync, type BigIntStats } from 'node:fs';
+import { readFileSync, statSync, type BigIntStats } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { fileText } from '@/lib/base/file-text';
 
 /**
  * Reads files, and detects later whether any has changed. It compares what the paths lead to, because notifications miss
@@ -15,7 +15,7 @@ export class WatchedFiles {
   /** A read may fail and later succeed while the file stays the same, for example on a network file system. */
   private readonly unreadable = new Set<string>();
   /** A pipe, as in `--config <(…)`, has its text only once. Reading it again would block. */
-  private readonly piped = new Map<string, string>();
+  private readonly piped = new Map<string, Buffer>();
 
   get count(): number {
     return this.versions.size;
@@ -26,8 +26,12 @@ export class WatchedFiles {
     return [...this.versions].map(([file, version]) => `${version},${this.unreadable.has(file)}`).join(' ');
   }
 
+  read(file: string, decode = fileText): string {
+    return decode(this.bytesOf(file));
+  }
+
   /** A file that cannot be read is watched too, because it may appear. */
-  read(file: string): string {
+  private bytesOf(file: string): Buffer {
     const piped = this.piped.get(file);
     if (piped !== undefined) return piped;
     this.versions.set(file, versionOf(undefined));
@@ -35,13 +39,13 @@ export class WatchedFiles {
     const stats = statSync(file, { bigint: true });
     this.versions.set(file, versionOf(stats));
     if (stats.isFile()) this.unreadable.add(file);
-    const text = readTextFile(file);
+    const bytes = readFileSync(file);
     this.unreadable.delete(file);
     if (!stats.isFile()) {
       this.versions.delete(file);
-      this.piped.set(file, text);
+      this.piped.set(file, bytes);
     }
-    return text;
+    return bytes;
   }
 
   /** Starts a new set of files. */

@@ -5,7 +5,7 @@ import { escapeProperty, parseProperties } from '@/lib/base/properties';
 import type { QuorumConfig, QuorumServer, ServerId } from '@/server/quorum/contract';
 import { isQuorumKey } from '@/server/quorum/quorum-config';
 import { moveFile, syncFolder } from '@/lib/store/files/durable-file';
-import { decodeText } from '@/lib/store/files/text-file';
+import { zooCfgText } from '@/lib/store/files/text-file';
 import { withDataFolders } from './data-folder';
 
 /**
@@ -77,7 +77,7 @@ export class DynamicConfigStore {
   }
 }
 
-const readText = async (file: string): Promise<string> => decodeText(await fs.readFile(file));
+const readText = async (file: string): Promise<string> => zooCfgText(await fs.readFile(file));
 
 /** Returns the file whose permissions a new dynamic file gets: the current dynamic file, or else zoo.cfg. */
 async function dynamicModel(file: string): Promise<string> {

@@ -14,7 +14,7 @@ import type { ConfigErrors } from './errors';
 import { readMyId } from './myid';
 import { PropertiesError, propertyPairs, conflictingKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { int31 } from './readers';
 import type { TlsDraft } from './tls-keys';
 
@@ -152,7 +152,7 @@ function versionOfName(file: string): string {
 function readDynamicFile(file: string, faults: ConfigErrors): [string, string][] | null {
   let text: string;
   try {
-    text = readTextFile(file);
+    text = readZooCfg(file);
   } catch (error) {
     const isMissing = (error as NodeJS.ErrnoException).code === 'ENOENT';
     faults.add(
@@ -227,7 +227,7 @@ function nextConfig(file: string | null, initial: QuorumConfig, faults: ConfigEr
   const nextFile = `${file}.dynamic.next`;
   let text: string;
   try {
-    text = readTextFile(nextFile);
+    text = readZooCfg(nextFile);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
       faults.add(`${nextFile} cannot be read: ${(error as Error).message}.`);

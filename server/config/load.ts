@@ -3,7 +3,7 @@ import { flagsIn, monitoringWarnings, processLabel, propertiesOf } from './jvm-f
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { windowsPathFaults } from './windows-paths';
 import { PropertiesError, propertyPairs, conflictingKeys } from '@/lib/base/properties';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { upgradeWarning } from '@/server/runtime/portable-folder';
 
 /**
@@ -14,7 +14,7 @@ import { upgradeWarning } from '@/server/runtime/portable-folder';
 
 function readText(file: string): string {
   try {
-    return readTextFile(file);
+    return readZooCfg(file);
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     const reason = code === 'ENOENT' ? 'it does not exist' : (error as Error).message;

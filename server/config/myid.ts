@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile } from '@/lib/store/files/text-file';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { terminalWord } from '@/server/runtime/terminal-line';
 import type { ConfigErrors } from './errors';
@@ -63,7 +63,7 @@ export function readMyId(source: MyIdSource, isEnsemble: boolean, faults: Config
   let text: string;
   try {
     // Only the first line counts, as in Apache. Whitespace around the number is allowed.
-    text = readTextFile(file)
+    text = readForeignFile(file)
       .split(/\r\n|\n|\r/, 1)[0]!
       .trim();
   } catch (error) {

@@ -4,7 +4,7 @@ import { isBackup } from '@/lib/data/backup/read';
 import { isGzip } from '@/lib/data/backup/text-lines';
 import { logMagic, snapshotMagic } from '@/lib/protocol/txn';
 import { zxidNone } from '@/lib/protocol/zxid';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { findDataFolder } from '@/server/config/data-folder';
 import type { DataFile, Folders, SnapshotFile } from '@/server/storage/files';
 import { beginsWith, headOf, inflated, isSnappy, isTar, reading } from './data-files';
@@ -35,7 +35,7 @@ function zxidInName(name: string): bigint {
 export function zooCfgText(file: string): string | null {
   try {
     const stat = fs.statSync(file);
-    const text = stat.isFile() && stat.size <= zooCfgBytesMax ? readTextFile(file) : '';
+    const text = stat.isFile() && stat.size <= zooCfgBytesMax ? readZooCfg(file) : '';
     return findDataFolder(text, 'dataDir') && text;
   } catch {
     return null;

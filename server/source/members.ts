@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { memberName } from '@/lib/base/connection-string';
 import { parseProperties } from '@/lib/base/properties';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { reading } from './data-files';
 
 /** The members that a zoo.cfg, a dynamic configuration or /zookeeper/config lists. */
@@ -33,5 +33,5 @@ export function configuredMembers(text: string, file: string): ListedMember[] {
   const dynamic = [named, path.join(path.dirname(file), path.basename(named))].find((one) =>
     fs.existsSync(one),
   );
-  return membersIn(dynamic === undefined ? text : reading(dynamic, () => readTextFile(dynamic)));
+  return membersIn(dynamic === undefined ? text : reading(dynamic, () => readZooCfg(dynamic)));
 }

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { parseProperties } from '@/lib/base/properties';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { attempt } from '@/server/runtime/proc-files';
 import type { ProcessTable } from '@/server/runtime/process-table';
 import type { ServerProcess } from './running-servers';
@@ -17,7 +17,7 @@ export interface NamedFolders {
 
 function namesInFile(file: string): NamedFolders {
   // Java reads the file as ISO-8859-1.
-  const readings = [readTextFile(file), fs.readFileSync(file, 'latin1')].map((text) => parseProperties(text));
+  const readings = [readZooCfg(file), fs.readFileSync(file, 'latin1')].map((text) => parseProperties(text));
   const valuesOf = (key: string): string[] => readings.flatMap((one) => one.get(key)?.trim() || []);
   const dataDir = valuesOf('dataDir');
   const dataLogDir = valuesOf('dataLogDir');

@@ -7,7 +7,7 @@ import { windowsPathFaults } from '@/server/config/windows-paths';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
 import { isRunning, readOrEmpty } from '@/server/runtime/proc-files';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile, readZooCfg } from '@/lib/store/files/text-file';
 import type { HostPort, QuorumServer } from '@/server/quorum/contract';
 import { parseServer } from '@/server/quorum/server-line';
 
@@ -37,7 +37,7 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   let text: string;
   let settings: Map<string, string>;
   try {
-    text = readTextFile(configFile);
+    text = readZooCfg(configFile);
     // The server reports the other paths, which must not keep it from being stopped.
     const fault = windowsPathFaults(text).find((one) => one.includes(': dataDir='));
     if (fault !== undefined) throw new Error(fault);
@@ -110,7 +110,7 @@ function clientAddress(settings: ReadonlyMap<string, string>, key: string): Host
 function serverLines(settings: ReadonlyMap<string, string>): ReadonlyMap<string, string> | null {
   const dynamicFile = settings.get('dynamicConfigFile')?.trim();
   try {
-    return dynamicFile === undefined ? settings : parseProperties(readTextFile(dynamicFile));
+    return dynamicFile === undefined ? settings : parseProperties(readZooCfg(dynamicFile));
   } catch {
     return null;
   }
@@ -125,7 +125,7 @@ function isMember(settings: ReadonlyMap<string, string>, lines: ReadonlyMap<stri
 /** Returns the server's own line, or null. */
 function ownServer(lines: ReadonlyMap<string, string>, dataDir: string): QuorumServer | null {
   try {
-    const serverId = Number(readTextFile(path.join(dataDir, 'myid')).trim());
+    const serverId = Number(readForeignFile(path.join(dataDir, 'myid')).trim());
     const server = parseServer(serverId, lines.get(`server.${serverId}`) ?? '');
     return typeof server === 'string' ? null : server;
   } catch {

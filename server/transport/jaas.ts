@@ -4,7 +4,7 @@ import type { Login } from '@/lib/sasl/digest-md5';
 import { JaasSyntaxError, parseJaas, type JaasModule } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import type { LoginConfig } from '@/server/config/ensemble-config';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile } from '@/lib/store/files/text-file';
 import { CredentialsError } from './credentials-error';
 
 /**
@@ -30,7 +30,7 @@ function readSections(file: string): ReadonlyMap<string, readonly JaasModule[]> 
   const name = `java.security.auth.login.config=${file}`;
   let text: string;
   try {
-    text = readTextFile(pathOf(file));
+    text = readForeignFile(pathOf(file));
   } catch (error) {
     throw new CredentialsError(`${name} cannot be read: ${(error as Error).message}.`);
   }

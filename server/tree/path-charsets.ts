@@ -26,10 +26,8 @@ function encoderOf(makeTable: () => Table): PathEncoder {
 
 const highBytes = Array.from({ length: 128 }, (_, index) => 0x80 + index);
 const latin1 = (): [string, number[]][] => highBytes.map((byte) => [String.fromCharCode(byte), [byte]]);
-/** The characters from 0x80 on. Some releases of Node decode this charset as Latin-1. */
-const windows1252 = '€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ';
 
-/** Node has only decoders for legacy charsets, so this inverts one. */
+/** Inverts one of Node's decoders, because a library's encoders would add their tables to every server. */
 function tableOf(label: string): Table {
   const table = new Map<string, number[]>();
   let decoder: InstanceType<typeof TextDecoder>;
@@ -53,14 +51,16 @@ function tableOf(label: string): Table {
 /** UTF-8 (null), ASCII and Latin-1. */
 const common = [null, encoderOf(() => new Map()), encoderOf(() => new Map(latin1()))];
 const rare = [
-  encoderOf(
-    () =>
-      new Map([...latin1(), ...[...windows1252].map((char, at): [string, number[]] => [char, [0x80 + at]])]),
-  ),
-  ...['gbk', 'iso-8859-15', 'windows-1250', 'windows-1251', 'shift_jis', 'euc-jp', 'euc-kr', 'big5'].map(
-    (label) => encoderOf(() => tableOf(label)),
-  ),
-];
+  'windows-1252',
+  'gbk',
+  'iso-8859-15',
+  'windows-1250',
+  'windows-1251',
+  'shift_jis',
+  'euc-jp',
+  'euc-kr',
+  'big5',
+].map((label) => encoderOf(() => tableOf(label)));
 /** Each charset costs one pass over the non-ASCII paths, during which the server answers nothing. */
 const rareNodesMax = 50_000;
 

@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
  */
 
 const blockingCall =
-  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\b|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile)\(|\/blocking'/;
+  /\b(access|appendFile|chmod|chown|close|copyFile|exists|fdatasync|fstat|fsync|ftruncate|link|lstat|mkdir|open|read|readdir|readFile|readlink|realpath|rename|rm|rmdir|stat|statfs|unlink|write|writeFile|exec|execFile|spawn)Sync\b|\b(sync(File|Folder)Now|moveFileNow|replaceFile|updateFile|readTextFile|readForeignFile|readZooCfg)\(|\/blocking'/;
 
 /** The files that may block, by the reason. */
 const allowed: Readonly<Record<string, string>> = {

@@ -1,3 +1,4 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { logTailChars } from '@/lib/api/limits';
 
 /** Small, because a compressed chunk expands about twenty times in memory. */
@@ -12,13 +13,12 @@ export function tailOf(text: string): string {
 
 /** Reads the end of a log file. It may be compressed with gzip, or in UTF-16 as PowerShell redirects output. */
 export async function fileTail(file: Blob): Promise<string> {
-  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  const isGzip = first === 0x1f && second === 0x8b;
-  const encoding =
-    first === 0xff && second === 0xfe ? 'utf-16le' : first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+  const head = new Uint8Array(await file.slice(0, 3).arrayBuffer());
+  const isGzip = head[0] === 0x1f && head[1] === 0x8b;
   // An even offset keeps the byte pairs of UTF-16 together.
   const start = Math.max(0, 2 * Math.floor(file.size / 2) - 4 * logTailChars);
-  const decoder = new TextDecoder(encoding);
+  // A log is only shown, and its tail may begin inside a character, so invalid bytes become U+FFFD.
+  const decoder = new TextDecoder(getBOMEncoding(head) ?? 'utf-8');
   let text = '';
   const add = (bytes: Uint8Array): void => {
     text += decoder.decode(bytes, { stream: true });

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile } from '@/lib/store/files/text-file';
 
 export function localUser(): string {
   try {
@@ -32,7 +32,7 @@ const unreadable = (file: string, error: unknown): Error =>
 /** Returns null if there is no such file. */
 export function readIfExists(file: string): string | null {
   try {
-    return readTextFile(file).replace(/\r\n?/g, '\n');
+    return readForeignFile(file).replace(/\r\n?/g, '\n');
   } catch (error) {
     if (isMissing(error)) return null;
     throw unreadable(file, error);

@@ -4,11 +4,11 @@ import {
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import { encodingOf } from '@/lib/data/backup/text-lines';
+import { FileEncodingError, fileText, foreignText } from '@/lib/base/file-text';
 import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '@/lib/data/values/byte-reader';
 import { readWireValue } from '@/lib/data/values/proto/wire';
-import { parseSource, type ParsedProtoType, type Source } from './source';
+import { parseSource, SourceError, type ParsedProtoType, type Source } from './source';
 
 /** Reads an uploaded file: either `.proto` text or a compiled descriptor set. */
 
@@ -26,14 +26,13 @@ export interface ProtoFile {
   readonly bytes: Uint8Array;
 }
 
-/** Returns null if the file is not text. Comments do not matter, so they may be in any encoding. */
+/** Returns null if the file may be a descriptor set. */
 function textOf({ name, bytes }: ProtoFile): string | null {
-  const isSource = /\.proto$/i.test(name);
+  if (!/\.proto$/i.test(name) && !isReadable(foreignText(bytes))) return null;
   try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-    return isSource || isReadable(text) ? text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n') : null;
-  } catch {
-    return isSource ? new TextDecoder('latin1').decode(bytes).replace(/\r\n?/g, '\n') : null;
+    return fileText(bytes).replace(/\r\n?/g, '\n');
+  } catch (error) {
+    throw error instanceof FileEncodingError ? new SourceError(error.line, error.reason) : error;
   }
 }
 

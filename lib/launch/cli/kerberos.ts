@@ -5,7 +5,7 @@ import { formatConnectionString, parseConnectionString, type Member } from '@/li
 import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/config/kerberos-schema';
 import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/check';
 import type { ConnectionTls } from '@/lib/client/tls';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile } from '@/lib/store/files/text-file';
 import { describeConfigIssue } from '@/lib/config/errors';
 import { print } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
@@ -74,7 +74,7 @@ function subjectOfFlags(context: CliContext, options: Options): Subject {
   for (const [option, file] of Object.entries(files))
     refuseDash(option, String(file), 'a file that can be read again');
   const absolutePath = (name: string): string => path.resolve(context.workingDir, name);
-  const paths = { absolutePath, readText: (name: string) => readTextFile(absolutePath(name)) };
+  const paths = { absolutePath, readText: (name: string) => readForeignFile(absolutePath(name)) };
   const kerberos = kerberosSettingsOf(entry.data, paths);
   if (typeof kerberos === 'string') throw new StartupError(`Stopped at the key: ${kerberos}.`);
   return { kerberos, members: membersOf(connect), tls: null };

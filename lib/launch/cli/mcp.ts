@@ -3,6 +3,7 @@ import { Command, Option } from 'commander';
 import { tokenIn } from '@/lib/base/secret-text';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { refuseDash } from '@/lib/command/file-names';
+import { systemReason } from '@/lib/command/sentence';
 import { StartupError } from '../startup-error';
 import type { CliContext } from './accounts';
 
@@ -44,7 +45,7 @@ function tokenOf({ workingDir }: CliContext, file: string | undefined): string {
   try {
     if (file !== undefined) text = readTextFile(path.resolve(workingDir, file));
   } catch (error) {
-    throw new StartupError(`The token file cannot be read: ${(error as Error).message}`);
+    throw new StartupError(`The token file ${file} cannot be read: ${systemReason(error)}.`);
   }
   const token = tokenIn(text);
   if (file !== undefined && token === '') throw new StartupError(`The token file ${file} is empty.`);

@@ -3,8 +3,8 @@ import { Writable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { hasPasswordLength, passwordLengthMax, passwordLengthMin } from '@/lib/api/account-rules';
 import { errors, printError } from '@/lib/command/output';
+import { FileEncodingError, fileText } from '@/lib/base/file-text';
 import { passwordIn } from '@/lib/base/secret-text';
-import { decodeText } from '@/lib/store/files/text-file';
 import { StartupError } from '../startup-error';
 
 function checked(password: string): string {
@@ -33,14 +33,25 @@ async function prompt(question: string): Promise<string> {
   }
 }
 
+async function pipedText(): Promise<string> {
+  try {
+    return fileText(await buffer(process.stdin));
+  } catch (error) {
+    if (!(error instanceof FileEncodingError)) throw error;
+    throw new StartupError(`Line ${error.line} of standard input is not UTF-8. Pass the password in UTF-8.`);
+  }
+}
+
 /** Prompts twice without echo. Piped input must be a single line. */
 export async function readPassword(name: string): Promise<string> {
   if (!process.stdin.isTTY) {
-    const found = passwordIn(decodeText(await buffer(process.stdin)), 'the prompt in a terminal');
+    const found = passwordIn(await pipedText(), 'the prompt in a terminal');
     if ('fault' in found) throw new StartupError(`Standard input ${found.fault}.`);
     return checked(found.secret);
   }
   const password = checked(await prompt(`Password for ${name}: `));
+  if (password.includes('\ufffd'))
+    throw new StartupError('The password is not UTF-8. Switch the terminal to UTF-8.');
   if ((await prompt('Again: ')) !== password)
     throw new StartupError('The two passwords differ. Nothing was changed.');
   return password;

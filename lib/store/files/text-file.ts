@@ -1,19 +1,19 @@
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { fileText, foreignText, type FileDecoder } from '@/lib/base/file-text';
 
-/** Decodes hand-written files in the encodings that editors use. */
+/** Reads hand-written files. */
 
-const marks: readonly (readonly [mark: readonly number[], encoding: string])[] = [
-  [[0xef, 0xbb, 0xbf], 'utf-8'],
-  [[0xff, 0xfe], 'utf-16le'],
-  [[0xfe, 0xff], 'utf-16be'],
-];
+/** Throws a `FileEncodingError` unless the file is UTF-8 or has a byte order mark. */
+export const readTextFile = (file: string): string => fileText(fs.readFileSync(file));
 
-/** Uses and strips a byte order mark. Without one, tries UTF-8 and falls back to Latin-1, as Java's properties use. */
-export function decodeText(bytes: Buffer): string {
-  const marked = marks.find(([mark]) => mark.every((byte, index) => bytes[index] === byte));
-  if (marked !== undefined) return new TextDecoder(marked[1]).decode(bytes);
-  return bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1');
-}
+export const readForeignFile = (file: string): string => foreignText(fs.readFileSync(file));
 
-export const readTextFile = (file: string): string => decodeText(fs.readFileSync(file));
+/** For zoo.cfg and Apache's other properties files. Java reads them as Latin-1, so any bytes are valid. */
+export const zooCfgText: FileDecoder = (bytes) =>
+  getBOMEncoding(bytes) !== null || isUtf8(bytes)
+    ? foreignText(bytes)
+    : Buffer.from(bytes).toString('latin1');
+
+export const readZooCfg = (file: string): string => zooCfgText(fs.readFileSync(file));

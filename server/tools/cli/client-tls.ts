@@ -6,7 +6,9 @@ import { PropertiesError, propertyPairs } from '@/lib/base/properties';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
+import { FileError } from '@/lib/command/file-names';
 import { readInputText } from '@/lib/command/input-file';
+import { zooCfgText } from '@/lib/store/files/text-file';
 import { systemReason } from '@/lib/command/sentence';
 import { CredentialsError } from '@/server/transport/credentials-error';
 import { fipsPasswordMessage, loginOf } from '@/server/transport/jaas';
@@ -26,7 +28,8 @@ function clientProperties(file: string | null, environment: Environment): Map<st
   const properties = propertiesOf(flagsIn(environment, 'CLIENT_JVMFLAGS', 'JVMFLAGS'));
   if (file === null) return properties;
   try {
-    for (const [key, value] of propertyPairs(readInputText(file))) properties.set(key, value.trim());
+    for (const [key, value] of propertyPairs(readInputText(file, zooCfgText)))
+      properties.set(key, value.trim());
   } catch (error) {
     const line = error instanceof PropertiesError ? `line ${error.line ?? ''}: ` : '';
     throw new CommandError(`-client-configuration ${file} cannot be read: ${line}${systemReason(error)}`);
@@ -40,7 +43,11 @@ function storeOf(properties: ReadonlyMap<string, string>, name: string): StoreCo
   const location = of('location');
   if (location === '') return null;
   const file = of('passwordPath');
-  return { location, password: file === '' ? of('password') : readPassword(file), type: 'PEM' };
+  try {
+    return { location, password: file === '' ? of('password') : readPassword(file), type: 'PEM' };
+  } catch (error) {
+    throw new FileError(file, 'read', error);
+  }
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { propertyPairs } from '@/lib/base/properties';
 import { isStandardInput } from '@/lib/command/file-names';
 import { readInputText } from '@/lib/command/input-file';
+import { zooCfgText } from '@/lib/store/files/text-file';
 import { systemReason } from '@/lib/command/sentence';
 import { parseQuorumConfig, parseQuorumText } from '@/server/quorum/quorum-config';
 import { statText } from '@/lib/shell/text';
@@ -74,7 +75,7 @@ function membersOf(file: string): string {
       `-file ${file} works only in a single command, because the shell reads standard input.`,
     );
   try {
-    return parseQuorumConfig(propertyPairs(readInputText(file))).toText();
+    return parseQuorumConfig(propertyPairs(readInputText(file, zooCfgText))).toText();
   } catch (error) {
     throw new CommandError(`Error processing ${file}: ${systemReason(error)}`, { cause: error });
   }

@@ -6,6 +6,7 @@ import type { Folders, SnapshotFile } from '@/server/storage/files';
 import { findDataFolder } from '@/server/config/data-folder';
 import { isStream } from '@/lib/command/file-names';
 import { inputNameOf, readInputText, withInput, type InputFile } from '@/lib/command/input-file';
+import { zooCfgText } from '@/lib/store/files/text-file';
 import { withCompression } from '@/server/source/find';
 import { holdData } from './hold-data';
 
@@ -46,7 +47,7 @@ function folderIn(text: string, key: 'dataDir' | 'dataLogDir'): string | undefin
 /** `given` is a dataDir, its version-2, or a zoo.cfg. `logGiven` is the dataLogDir, if that is separate. */
 export function dataLocationOf(given: string, logGiven?: string): DataLocation {
   if (isFile(given)) {
-    const text = readInputText(given);
+    const text = readInputText(given, zooCfgText);
     const dataDir = folderIn(text, 'dataDir');
     if (dataDir === undefined)
       throw new StorageError(`${inputNameOf(given)} is not a zoo.cfg: it has no dataDir.`);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseProperties } from '@/lib/base/properties';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readForeignFile } from '@/lib/store/files/text-file';
 import { findDataFolder } from '@/server/config/data-folder';
 import { hasNamesOf, namesIn } from '@/server/source/data-files';
 import { configuredMembers, type ListedMember } from '@/server/source/members';
@@ -53,7 +53,7 @@ export function membership(members: readonly ListedMember[]): Pick<MemberReport,
   };
 }
 
-const textOrEmpty = (file: string): string => (fs.existsSync(file) ? readTextFile(file) : '');
+const textOrEmpty = (file: string): string => (fs.existsSync(file) ? readForeignFile(file) : '');
 
 function positiveInteger(text: string | undefined): number | undefined {
   const count = Number(text);

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { type Command, InvalidArgumentError } from 'commander';
 import { withInput, type InputFile } from '@/lib/command/input-file';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import type { CommandShell } from '../data/backup-commands';
 import { counted, Progress } from '../data/progress';
@@ -43,7 +43,7 @@ function readInput({ path: file, name: given }: InputFile): Input {
     `${given} is not a data folder, a zoo.cfg or a report of zkData recover inspect --json.`,
   );
   if (stat.size > reportBytesMax) throw unknown;
-  const text = readTextFile(file);
+  const text = readZooCfg(file);
   if (/^\s*([{[]|$)/.test(text)) return parseReports(text, given);
   const settings = text.includes('\0') ? null : settingsIn(text, given);
   if (settings === null) throw unknown;

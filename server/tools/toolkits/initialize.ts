@@ -3,7 +3,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { parseProperties } from '@/lib/base/properties';
 import { catchSignals } from '@/lib/command/interrupt';
-import { readTextFile } from '@/lib/store/files/text-file';
+import { readZooCfg } from '@/lib/store/files/text-file';
 import { lockName } from '@/server/storage/files';
 import { lockFolder } from '@/server/storage/lock';
 import { assumeStoppedOption, guardFolders } from '../folder-guard';
@@ -47,7 +47,7 @@ export const initialize: Toolkit = async (words, out, printError) => {
   if (myid !== undefined && !(/^\d{1,3}$/.test(myid) && Number(myid) <= 255))
     return refuse(`--myid=${myid}: must be a number from 0 to 255.`);
   if (!fs.existsSync(configfile)) return refuse(`Unable to find config file at ${configfile}`);
-  const settings = parseProperties(readTextFile(configfile));
+  const settings = parseProperties(readZooCfg(configfile));
   const dataDir = settings.get('dataDir')?.trim() ?? '';
   if (dataDir === '') return refuse(`Unable to determine dataDir from ${configfile}`);
   const folders = [...new Set([dataDir, settings.get('dataLogDir')?.trim() || dataDir])];

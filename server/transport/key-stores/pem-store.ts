@@ -1,5 +1,5 @@
 import { createPrivateKey } from 'node:crypto';
-import { decodeText } from '@/lib/store/files/text-file';
+import { foreignText } from '@/lib/base/file-text';
 import type { StoreContents } from './contents';
 
 /** PEM blocks. Any text around them is ignored. */
@@ -8,7 +8,7 @@ const privateKeys = /-----BEGIN ([A-Z ]*PRIVATE KEY)-----[^]+?-----END \1-----/;
 
 /** The key may be encrypted. Its certificate comes first, followed by the CA certificates. */
 export function readPemStore(content: Buffer, password: string): StoreContents {
-  const text = decodeText(content).replaceAll(/\r\n?/g, '\n');
+  const text = foreignText(content).replaceAll(/\r\n?/g, '\n');
   const found = text.match(certificates) ?? [];
   const [encrypted] = privateKeys.exec(text) ?? [];
   if (encrypted === undefined) return { identities: [], trusted: found };

@@ -90,6 +90,11 @@ test.each([
   ['a tab', 'clusters:\r\n\t- id: b\r\n', { line: 2, message: expect.stringMatching(/^a tab is used/) }],
   ['an error in a key that needs a restart', `${clusters('b')}login:\n  users: true\n`, { field: 'roles' }],
   ['a Markdown fence', `\n~~~yaml\n${clusters('b')}~~~\n`, { line: 2, message: markdownFenceReason }],
+  [
+    'GBK',
+    Buffer.from(`${clusters('b')}# \xb6\xa9`, 'latin1'),
+    { line: 4, message: 'the text is not UTF-8; save the file as UTF-8' },
+  ],
   ['nothing', '', { line: null, message: 'The file is empty.' }],
   ['only comments', '# clusters:\n', { message: 'The file is empty.' }],
   ['zero bytes from a crash', Buffer.alloc(100), {}],
@@ -332,6 +337,23 @@ test.each([
   const { invalid } = await reload(withSecret(file));
   expect(invalid?.issues).toMatchObject([{ message: expect.stringContaining(message) }]);
   expect(password()).toBe('old');
+});
+
+test('a reload keeps the password while its file is not UTF-8', async () => {
+  const { dir, reloader } = await start((to) => write(to, { 'zoodeck.yaml': withSecret('one'), one: 'old' }));
+  writeFileSync(path.join(dir, 'one'), 'geheim-ä', 'latin1');
+  await seconds(4);
+  const message = 'one, line 1: the text is not UTF-8; save the file as UTF-8';
+  expect(reloader.status.invalid?.issues).toEqual([
+    { line: 4, field: 'clusters[0].sasl.secretFile', message },
+  ]);
+  expect(password()).toBe('old');
+  const { status } = reloader;
+  await seconds(8);
+  expect(reloader.status).toBe(status);
+  write(dir, { one: 'geheim-ä' });
+  await seconds(4);
+  expect([reloader.status.invalid, password()]).toEqual([null, 'geheim-ä']);
 });
 
 test('spaces after a URL in a secret file are ignored', async () => {

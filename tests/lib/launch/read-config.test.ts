@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readConfig } from '@/lib/launch/read-config';
+import { configInputs, readConfig } from '@/lib/launch/read-config';
+import { caPem } from '../../support/tls-certificates';
 import { removeDir, tempDir } from '../../support/temp';
 
 let dir: string;
@@ -36,6 +37,26 @@ clusters:
     expect(settings.port).toBe(3001);
     expect(settings.clusters[0]?.credentials[0]?.secret.reveal()).toBe('console:pässword');
   }
+});
+
+test('names the file and the line of a configuration that is not UTF-8', () => {
+  const file = path.join(dir, 'gbk.yaml');
+  writeFileSync(file, 'port: 3001\n# \xb6\xa9\n', 'latin1');
+  const message = `${file}: line 2: the text is not UTF-8; save the file as UTF-8`;
+  expect(() => read(file)).toThrow(message);
+  expect(() => configInputs({ config: file }, { NODE_ENV: 'test' }, dir)).toThrow(message);
+});
+
+test('accepts other programs’ files with a comment in GBK, and a binary descriptor set', () => {
+  writeFileSync(path.join(dir, 'ca.pem'), `# \xb6\xa9\n${caPem}`, 'latin1');
+  writeFileSync(path.join(dir, 'ssh_config'), '# \xb6\xa9\n', 'latin1');
+  writeFileSync(path.join(dir, 'all.desc'), Buffer.from('0aff00', 'hex'));
+  const text = `protobuf: { files: [all.desc] }
+clusters:
+  - { id: a, connect: 'zk1:2181', tls: { ca: ca.pem }, ssh: { jump: bastion, config: ssh_config } }
+`;
+  writeFileSync(path.join(dir, 'foreign.yaml'), text);
+  expect(read('foreign.yaml').settings.clusters.map(({ id }) => id)).toEqual(['a']);
 });
 
 test('reports a tab or a no-break space in a configuration with its line number', () => {

@@ -8,7 +8,7 @@ import * as java from '../../support/java-stores';
 import { removeDir, tempDir } from '../../support/temp';
 import { clientKey, memberKey, memberPem } from '../../support/tls-certificates';
 
-/** Stores open with the password that their creator typed, whatever the encoding of the password file. */
+/** Stores open with the password that their creator typed. */
 
 let home: string;
 beforeAll(async () => void (home = await tempDir('stores')));
@@ -40,12 +40,17 @@ test.each([
   ['UTF-8', Buffer.from(password)],
   ['UTF-8 with a line end', Buffer.from(`${password}\n`)],
   ['UTF-8 of Windows', Buffer.from(`\ufeff${password}\r\n`)],
-  ['ISO-8859-1', Buffer.from(`${password}\n`, 'latin1')],
   ['UTF-16', Buffer.from(`\ufeff${password}\r\n`, 'utf16le')],
 ])('reads a password file in %s', (_name, content) => {
   const file = path.join(home, 'password');
   fs.writeFileSync(file, content);
   expect(readPassword(file)).toBe(password);
+});
+
+test('refuses a password file in Latin-1', () => {
+  const file = path.join(home, 'password');
+  fs.writeFileSync(file, password, 'latin1');
+  expect(() => readPassword(file)).toThrow('line 1: the text is not UTF-8; save the file as UTF-8');
 });
 
 test('keeps spaces around the password in a password file', () => {
