@@ -1,16 +1,19 @@
 import { fstatSync } from 'node:fs';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
+import { encodingNamed, encodings, type Encoding } from '@/lib/base/encodings';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { FileError, requireOneStandardInput } from '@/lib/command/file-names';
 import { out, print, printError } from '@/lib/command/output';
 import { runMain } from '@/lib/command/run';
 import { failureText } from '@/lib/shell/text';
 import { CommandError, CommandNotFound } from '@/lib/shell/words';
+import { attempt } from '@/server/runtime/proc-files';
 import { outputs, printAnswer, type Output } from './cli/answer';
 import { clientSasl, clientTls } from './cli/client-tls';
 import { runCommand } from './cli/commands';
 import { historyFile } from './cli/history';
+import { refuseReplaced, scriptLines } from './cli/input-lines';
 import { helpText, Shell } from './cli/shell';
 
 /**
@@ -23,6 +26,8 @@ interface Options {
   readonly server: string;
   readonly timeoutMs: number;
   readonly output: Output;
+  /** Of a script on standard input. Values are always written in UTF-8. */
+  readonly encoding: Encoding;
   readonly clientConfiguration: string | null;
   readonly command: readonly string[];
 }
@@ -32,7 +37,7 @@ const requestTimeoutMs = 15_000;
 /** The exit code of both a Unix shell and Apache's zkCli. */
 const commandNotFoundCode = 127;
 
-const valuedOptions = ['-server', '-timeout', '-client-configuration', '--output'];
+const valuedOptions = ['-server', '-timeout', '-client-configuration', '--output', '--encoding'];
 
 /** Parses the options before the command, and leaves the rest to it. Returns an error message if they are invalid. */
 function readOptions(argv: readonly string[]): Options | string {
@@ -53,10 +58,13 @@ function readOptions(argv: readonly string[]): Options | string {
     return `-timeout ${timeout}: must be a number of milliseconds.`;
   const output = outputs.find((name) => name === (values.get('--output') ?? 'text'));
   if (output === undefined) return `--output ${values.get('--output')}: must be ${outputs.join(', ')}.`;
+  const encoding = encodingNamed(values.get('--encoding') ?? defaults.encoding);
+  if (encoding === null) return `--encoding ${values.get('--encoding')}: must be ${encodings.join(', ')}.`;
   return {
     server: values.get('-server') ?? defaults.server,
     timeoutMs: timeout === undefined ? timeoutMsDefault : Number(timeout),
     output,
+    encoding,
     clientConfiguration: values.get('-client-configuration') ?? null,
     command: argv.slice(index),
   };
@@ -66,6 +74,7 @@ const defaults: Options = {
   server: 'localhost:2181',
   timeoutMs: timeoutMsDefault,
   output: 'text',
+  encoding: 'utf-8',
   clientConfiguration: null,
   command: [],
 };
@@ -78,6 +87,13 @@ async function runOne(client: ZooKeeperClient, { command, output }: Options): Pr
     printError(failureText(error));
     return error instanceof CommandNotFound ? commandNotFoundCode : 1;
   }
+}
+
+/** A file is checked first, so that it can be run again with the right encoding. A pipe may wait for answers. */
+async function script(encoding: Encoding): Promise<AsyncIterable<string> | string[]> {
+  if (attempt(() => fstatSync(0).isFile()) === true)
+    return Array.fromAsync(scriptLines(process.stdin, encoding, 'Nothing was run.'));
+  return scriptLines(process.stdin, encoding, 'The script stopped before this line.');
 }
 
 /** These commands do nothing outside the interactive shell. */
@@ -99,6 +115,11 @@ async function main(argv: readonly string[]): Promise<number> {
   // Node reads a folder as an empty script.
   if (name === undefined && process.platform !== 'win32' && fstatSync(0).isDirectory())
     throw new FileError('standard input', 'read', 'it is a folder');
+  if (options.encoding !== 'utf-8' && (name !== undefined || process.stdin.isTTY))
+    throw new CommandError(
+      '--encoding applies only to a script on standard input: zkCli --encoding gbk < script.txt',
+    );
+  refuseReplaced(options.command);
   const tls = clientTls(options.clientConfiguration, process.env);
   const sasl = clientSasl(options.clientConfiguration, process.env);
   const open = (server: string): ZooKeeperClient => {
@@ -128,7 +149,7 @@ async function main(argv: readonly string[]): Promise<number> {
   const { server, output } = options;
   const shell = new Shell({ server, output, open, historyFile: historyFile(process.env) });
   try {
-    if (!process.stdin.isTTY) return await shell.runScript(process.stdin);
+    if (!process.stdin.isTTY) return await shell.runScript(await script(options.encoding));
     // If the answers go to a file or a pipe, the prompt must not.
     await shell.runTerminal(process.stdin, out.isTerminal ? process.stdout : process.stderr);
     return 0;

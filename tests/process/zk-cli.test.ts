@@ -1,11 +1,13 @@
 import { spawn } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startChild } from '../support/child';
 import { root, startMember, type Member } from '../support/member';
 import { freePort } from '../support/ports';
+import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
 /** server/bin/zkCli against our server: one command at a time, and lines from a pipe. */
@@ -26,9 +28,9 @@ async function cli(...command: string[]): Promise<[number | string, string]> {
 }
 
 /** Pipes lines into the shell, and resolves with its exit code and output. */
-function piped(lines: readonly string[] | Buffer): Promise<[number | null, string]> {
+function piped(lines: readonly string[] | Buffer, ...options: string[]): Promise<[number | null, string]> {
   return new Promise((resolve, reject) => {
-    const child = spawn(script, ['-server', member.address]);
+    const child = spawn(script, ['-server', member.address, ...options]);
     let printed = '';
     child.stdout.on('data', (chunk: Buffer) => (printed += chunk.toString()));
     child.stderr.on('data', (chunk: Buffer) => (printed += chunk.toString()));
@@ -111,14 +113,59 @@ test('piped lines share one session (auth, ephemerals, watches, history); a fail
   ]);
 });
 
-test('only CR and LF end a line of a script, and a line that is not UTF-8 is not run', async () => {
+test('only CR and LF end a line of a script, and a pipe stops at a line that is not UTF-8', async () => {
   const value = 'a\u2028deleteall /text\u2029\u0085…';
   const text = Buffer.from(`\ufeffcreate /text "${value}"\r\nget /text\rcreate /text/gbk `);
   expect(
-    await piped(Buffer.concat([text, Buffer.from('b6a9b5a5', 'hex'), Buffer.from('\nls /text')])),
-  ).toEqual([1, expect.stringContaining('Line 3 is not UTF-8, and was not run.')]);
+    await piped(Buffer.concat([text, Buffer.from('b6a9b5a5', 'hex'), Buffer.from('\ndelete /text')])),
+  ).toEqual([1, expect.stringContaining('Line 3 is not UTF-8. The script stopped before this line.')]);
   expect(await cli('get', '/text')).toEqual([0, `${value}\n`]);
   expect(await cli('delete', '/text')).toEqual([0, '']);
+});
+
+test('a file in GBK runs with --encoding, and not at all without it', async () => {
+  const dir = await tempDir('zk-cli');
+  onTestFinished(() => removeDir(dir));
+  const file = path.join(dir, 'setup.txt');
+  writeFileSync(file, 'create /gbk\r\nset /gbk \xb6\xa9\xb5\xa5\r\n', 'latin1');
+  const run = async (options: string) => {
+    const child = startChild('sh', ['-c', `"$0" -server ${member.address} ${options} < "$1"`, script, file]);
+    return [await child.exited, child.output()];
+  };
+  expect(await run('')).toEqual([
+    1,
+    'Line 2 is not UTF-8. Nothing was run. Save the script as UTF-8, or name its encoding with --encoding, such as --encoding gbk.\n',
+  ]);
+  expect(await run('--encoding GBK')).toEqual([0, 'Created /gbk\n']);
+  expect(await cli('get', '/gbk')).toEqual([0, '订单\n']);
+  expect(await piped(Buffer.from('\ufeffdelete /gbk\r\n', 'utf16le'), '--encoding', 'gbk')).toEqual([0, '']);
+  expect(await run('--encoding klingon')).toEqual([1, expect.stringContaining('must be utf-8, gbk')]);
+  expect(await cli('--encoding', 'gbk', 'ls', '/')).toEqual([1, expect.stringContaining('only to a script')]);
+});
+
+test('unreadable bytes from an argument, the terminal or `get` are never stored', async () => {
+  expect((await piped(['create /bytes', 'set -b /bytes tqk=']))[0]).toBe(0);
+  expect(await cli('get', '/bytes')).toEqual([
+    0,
+    expect.stringContaining('The value of /bytes is not UTF-8'),
+  ]);
+  expect(await cli('--output', 'json', 'get', '/bytes')).toEqual([0, '{"dataBase64":"tqk="}\n']);
+  const zkCli = `${script} -server ${member.address}`;
+  const refusal = 'The command was not run, because it has U+FFFD';
+  for (const source of [`${zkCli} get /bytes`, "printf '\\265\\245'"]) {
+    const child = startChild('sh', ['-c', `${zkCli} set /bytes "$(${source})"`]);
+    expect([await child.exited, child.output()]).toEqual([1, expect.stringContaining(refusal)]);
+  }
+  const input = new PassThrough();
+  const shell = startChild('script', ['-qec', zkCli, '/dev/null'], {
+    input,
+    env: { ZKCLI_HISTORY: '/dev/null' },
+  });
+  await until('the prompt', () => shell.output().includes('[zk: ') || undefined);
+  input.write(Buffer.from('set /bytes \xb5\xa5\rquit\r', 'latin1'));
+  await shell.exited;
+  expect(shell.output()).toContain(refusal);
+  expect(await piped(['get -b /bytes', 'delete /bytes'])).toEqual([0, 'tqk=\n']);
 });
 
 test('a script is not taken for the file `-`', async () => {

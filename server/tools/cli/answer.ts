@@ -12,6 +12,8 @@ export interface CliResult {
   readonly value: Value;
   /** An extra message for standard error. */
   readonly notice?: string;
+  /** The same, but only if `text` is printed. */
+  readonly textNotice?: string;
   /** Why `text` is incomplete. */
   readonly failure?: Error | undefined;
 }
@@ -92,6 +94,7 @@ export function formatCliResult({ text, value }: CliResult, output: Output): str
 /** Throws after printing an incomplete answer. */
 export function printAnswer(answer: CliResult, output: Output): void {
   if (answer.notice !== undefined) printError(answer.notice);
+  if (answer.textNotice !== undefined && output === 'text') printError(answer.textNotice);
   const text = formatCliResult(answer, output);
   if (text !== null) print(text);
   if (answer.failure !== undefined) throw answer.failure;

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -43,11 +44,16 @@ async function get(client: ZooKeeperClient, given: Arguments): Promise<CliResult
   const path = pathOf(given);
   const { watch, notice } = oldWatch(given, 'get path [watch]', 'get [-s] [-w] path');
   const { data, stat } = (await client.getData(path, watch)).value;
-  const text = encodedValue(given, data) ?? data?.toString('utf8') ?? 'null';
+  const encoded = encodedValue(given, data);
+  const text = encoded ?? data?.toString('utf8') ?? 'null';
+  const isLossy = encoded === null && data !== null && !isUtf8(data);
   const hasStat = given.flags.has('s');
   return {
     text: hasStat ? `${text}\n${statText(stat)}` : text,
     value: { ...dataValue(data), ...(hasStat ? statValue(stat) : {}) },
+    ...(isLossy && {
+      textNotice: `The value of ${path} is not UTF-8, so U+FFFD replaces some bytes. To copy it, use get -b and set -b.`,
+    }),
     ...(notice === undefined ? {} : { notice }),
   };
 }

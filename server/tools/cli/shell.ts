@@ -11,7 +11,7 @@ import { commands } from '@/lib/shell/grammar';
 import { formatCliResult, printAnswer, type Output } from './answer';
 import { runCommand } from './commands';
 import { historyMax, isKept, loadHistory, saveHistory } from './history';
-import { scriptLines, typedLines } from './input-lines';
+import { refuseReplaced, typedLines } from './input-lines';
 
 /**
  * The interactive shell, with a status prompt, history, and completion of commands and paths. With piped input it shows
@@ -52,7 +52,7 @@ export function helpText(): string {
   const lines = [...commands].map(([name, { usage }]) => `\t${name} ${usage}`.trimEnd());
   lines.push(...Object.entries(ownCommands).map(([name, usage]) => `\t${name} ${usage}`.trimEnd()));
   const usage =
-    'zkCli -server host:port[,host:port…][/chroot] [-timeout ms] [-r] [-waitforconnection] [-client-configuration file] [--output text|table|json] [command …]';
+    'zkCli -server host:port[,host:port…][/chroot] [-timeout ms] [-r] [-waitforconnection] [-client-configuration file] [--encoding name] [--output text|table|json] [command …]';
   return [usage, ...lines.sort()].join('\n');
 }
 
@@ -87,14 +87,16 @@ export class Shell {
   }
 
   /** Runs a script until quit or its end. Resolves with the exit code. */
-  async runScript(input: Readable): Promise<number> {
-    for await (const line of scriptLines(input)) {
-      if (typeof line === 'string') await this.runLine(line);
-      else this.fail(line);
-      if (this.isOver) break;
-      await drainOutput();
+  async runScript(lines: AsyncIterable<string> | readonly string[]): Promise<number> {
+    try {
+      for await (const line of lines) {
+        await this.runLine(line);
+        if (this.isOver) break;
+        await drainOutput();
+      }
+    } finally {
+      this.isOver = true;
     }
-    this.isOver = true;
     return this.failures > 0 ? 1 : 0;
   }
 
@@ -124,7 +126,7 @@ export class Shell {
     this.redrawPrompt();
     for await (const line of typedLines(input, editor)) {
       this.isRunning = true;
-      await this.runLine(line);
+      await this.runLine(line, refuseReplaced);
       this.isRunning = false;
       if (historyFile !== null && isKept(line)) {
         before.push(trimLine(line));
@@ -171,10 +173,11 @@ export class Shell {
     });
   }
 
-  private async runLine(line: string): Promise<void> {
+  private async runLine(line: string, check?: (words: readonly string[]) => void): Promise<void> {
     try {
       const words = splitWords(line);
       if (words.length === 0) return;
+      check?.(words);
       if (words[0] !== 'redo') this.remember(line);
       await this.runWords(words);
     } catch (error) {
