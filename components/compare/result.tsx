@@ -26,6 +26,7 @@ import { lists } from './lists';
 import { isBelowSelected } from './selection';
 import { SideNotes } from './side-notes';
 import { SyncActions, useSyncTarget } from './sync-actions';
+import { UndecodedNote } from './undecoded-note';
 import { useListNames } from './use-list-names';
 import { useSideLabels } from './use-side-labels';
 
@@ -268,6 +269,7 @@ function Summary({
         {counts.unread > masked && (
           <li className="text-warn-text">{t('notes.unread', { count: counts.unread - masked })}</li>
         )}
+        <UndecodedNote view={view} count={counts.undecoded ?? 0} />
         {(['left', 'right'] as const)
           .filter((side) => view[side].changed > 0)
           .map((side) => (

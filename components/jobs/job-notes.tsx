@@ -12,7 +12,9 @@ import { jobKindOf } from '@/lib/api/job-kinds';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { deletesOneEphemeral, undoCoverage } from '@/lib/api/job-risk';
 import type { JobView } from '@/lib/api/jobs';
+import { encodingName } from '@/lib/base/encodings';
 import { formatBytes, formatNumber, formatTime } from '@/lib/base/format';
+import { pagePaths } from '@/lib/queries/paths';
 import { isAhead, mayRun } from './job-subject';
 
 /** The notes that only a job can have. Each appears only if it applies. */
@@ -104,6 +106,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
       })),
     },
     view.guessedEncoding !== undefined && { text: t('guessedEncoding', { encoding: view.guessedEncoding }) },
+    encodingNote(view, t),
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
     counted('aclQuestion.unreadable', view.aclQuestion?.unreadable),
     counted('madePersistent', view.madePersistent),
@@ -116,12 +119,23 @@ function useOutcomeNotes(view: JobView): Entry[] {
 const groupOf = (why: PlanSkipReason) =>
   why === 'changedAfterMove' ? 'movedBack' : why === 'between' || why === 'aclUncertain' ? 'partial' : 'left';
 
-function skipNotes({ kind, move, left, leftCount, omittedCount = leftCount }: JobView, t: Texts): Entry[] {
+function encodingNote({ encodings }: JobView, t: Texts): Entry {
+  if (encodings === undefined) return false;
+  const paths = encodings.listed.map(({ path, encoding }) => ({ path, note: encodingName(encoding) }));
+  const names = [...new Set(paths.map(({ note }) => note))].join(', ');
+  return { tone: 'note', text: t('encodings', { count: encodings.count, names }), paths };
+}
+
+function skipNotes({ cluster, kind, move, left, leftCount, omittedCount = leftCount }: JobView, t: Texts): Entry[] {
   const counted = counter(t);
   const linesOf = (group: ReturnType<typeof groupOf>) =>
     left
       .filter(({ why }) => groupOf(why) === group)
-      .map(({ path, why }) => ({ path, note: t(`why.${why}`) }));
+      .map(({ path, why, lack }) => ({
+        path,
+        note: lack ? t('lacks', { ...lack, encoding: encodingName(lack.encoding) }) : t(`why.${why}`),
+        href: why === 'otherEncoding' ? pagePaths.tree(cluster, path) : undefined,
+      }));
   const partial = linesOf('partial');
   const isMoveUndo = kind === 'restore' && move !== undefined;
   // The undo of a move skips nothing else on purpose, so this also counts those beyond the list.

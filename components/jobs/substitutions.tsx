@@ -2,21 +2,22 @@
 
 import { useTranslations } from 'use-intl';
 import type { Substitution } from '@/lib/api/comparisons';
-import { textEncodingOf } from '@/lib/data/values/encodings';
 import { decodeAs } from '@/lib/base/decode-text';
+import type { Encoding } from '@/lib/base/encodings';
 
 export interface SubstitutionsProps {
   /** The value that the plan writes. */
   readonly value: Uint8Array;
+  readonly encoding: Encoding;
   readonly substitutions: readonly Substitution[];
 }
 
 const contextChars = 40;
 
 /** Shows each substitution with the surrounding text of its line. */
-export function Substitutions({ value, substitutions }: SubstitutionsProps) {
+export function Substitutions({ value, encoding, substitutions }: SubstitutionsProps) {
   const t = useTranslations('jobs.items');
-  const text = decodeAs(value, textEncodingOf(value) ?? 'utf-8', true) ?? '';
+  const text = decodeAs(value, encoding) ?? '';
   const title = t('substitutions', { count: substitutions.length });
   return (
     <div>

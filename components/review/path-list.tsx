@@ -1,10 +1,12 @@
 'use client';
 
+import { Link } from '@/components/ui/link';
 import { ReadablePath } from '@/components/ui/readable-path';
 
 export interface PathLine {
   readonly path: string;
   readonly note?: string | null;
+  readonly href?: string | undefined;
 }
 
 /** A scrollable list of paths, each with an optional note before it. */
@@ -23,11 +25,17 @@ export function PathList({
     >
       {paths
         .map((line): PathLine => (typeof line === 'string' ? { path: line } : line))
-        .map(({ path, note }, index) => (
+        .map(({ path, note, href }, index) => (
           <li key={`${index} ${path}`} className="flex flex-wrap gap-x-2">
             {note && <span className="max-w-full shrink-0 text-ink-3">{note}</span>}
             <span className="min-w-0 break-all">
-              <ReadablePath path={path} />
+              {href === undefined ? (
+                <ReadablePath path={path} />
+              ) : (
+                <Link href={href} className="link">
+                  <ReadablePath path={path} />
+                </Link>
+              )}
             </span>
           </li>
         ))}

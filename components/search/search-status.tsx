@@ -68,20 +68,21 @@ function Notes({
   onOpen,
 }: Omit<SearchStatusProps, 'search'> & { readonly view: SearchView }) {
   const t = useTranslations('search');
-  const { results, masked, unreadable } = view;
+  const { results, masked, unreadable, undecoded } = view;
   const keptAs = (why: string): number => results.filter(({ preview }) => preview?.kept === why).length;
   const isCutShort = view.full || view.limited || view.state === 'stopped' || view.state === 'failed';
   const counts = {
     masked,
+    undecoded,
     unreadable: unreadable - masked,
     binary: isReplacing ? keptAs('binary') : 0,
     owned: isReplacing ? keptAs('ephemeral') + keptAs('system') : 0,
     cutShort: isReplacing && isCutShort ? results.length : 0,
   };
-  return (['cutShort', 'masked', 'binary', 'owned', 'unreadable'] as const).map((note) => {
+  return (['cutShort', 'masked', 'undecoded', 'binary', 'owned', 'unreadable'] as const).map((note) => {
     if (counts[note] <= 0) return null;
     const text = t(`notes.${note}`, { count: counts[note] });
-    if (note !== 'masked' && note !== 'unreadable')
+    if (note !== 'masked' && note !== 'unreadable' && note !== 'undecoded')
       return (
         <p key={note} className="pb-0.5 text-warn-text">
           {text}

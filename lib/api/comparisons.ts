@@ -3,6 +3,7 @@ import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
 import { comparisonDefaults } from './comparison-defaults';
+import { encoding } from './encodings';
 import { comparisonRulesMax } from './limits';
 import { moreInText, unchangedEnds } from './marked-change';
 import { workSpeed } from './speed';
@@ -83,6 +84,8 @@ export const comparisonCounts = z.object({
   layout: z.int().optional(),
   /** Znodes whose ACLs may differ, because a side has none, or hides it or its digests from the console. */
   hiddenAcls: z.int().optional(),
+  /** Znodes that are not plainly equal, with a value that is in no known format and not valid in its encoding. */
+  undecoded: z.int().optional(),
 });
 export type ComparisonCounts = z.infer<typeof comparisonCounts>;
 
@@ -134,6 +137,7 @@ export const comparisonView = z.object({
   counts: comparisonCounts.nullable(),
   /** Empty until all znodes were compared. */
   unmatchedRules: z.array(unmatchedRule),
+  firstUndecoded: z.object({ side: z.enum(['left', 'right']), path: z.string() }).optional(),
   /** The result so far, while znodes are being compared or after that was stopped. `compared` counts the znodes of both sides. */
   partial: z.object({ counts: comparisonCounts, compared: z.int() }).nullable(),
   error: partError.nullable(),
@@ -232,6 +236,8 @@ export const differenceResponse = z.object({
   right: nodeImage.nullable(),
   /** The left znode with the value that a sync would write under the rules. Null without rules, or if it would write none. */
   synced: nodeImage.nullable().default(null),
+  /** The encodings of the two sides at this path. `synced` has that of the right side. */
+  encodings: z.object({ left: encoding, right: encoding }),
   /** Null if a value is not JSON, YAML, XML or .properties. */
   places: z.array(fieldDifferenceRow).nullable(),
 });

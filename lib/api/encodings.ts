@@ -28,3 +28,7 @@ export type EncodingsResponse = z.infer<typeof encodingsResponse>;
 /** A null `encoding` removes the declaration. */
 export const declareEncoding = z.strictObject({ path: subtreePath, encoding: namedEncoding.nullable() });
 export type DeclareEncoding = z.output<typeof declareEncoding>;
+
+export const otherEncodings = z
+  .object({ count: z.int(), listed: z.array(z.object({ path: z.string(), encoding })) })
+  .describe('The values that a plan writes to paths with another encoding than UTF-8');

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { encoding } from './encodings';
 
 /** Why a job leaves out a znode, or cannot be undone there. */
 
@@ -39,6 +40,10 @@ export const planSkipReason = z.enum([
   'undecodable',
   /** The encoding of its value lacks a character of the new text. */
   'encoding',
+  /** Its value, or the new one, is not valid in the encoding of its path, so two encodings could get mixed. */
+  'otherEncoding',
+  /** Its value is packed text, and the target has another encoding. */
+  'packedText',
   /** A match is a part of an escape, or it is unclear how to escape its replacement. */
   'escape',
   /** Its new value would exceed jute.maxbuffer. */
@@ -89,6 +94,12 @@ export const planSkipReason = z.enum([
   'changedAfterMove',
 ]);
 export type PlanSkipReason = z.infer<typeof planSkipReason>;
+
+export const skippedZnode = z.object({
+  path: z.string(),
+  why: planSkipReason,
+  lack: z.object({ encoding, character: z.string() }).optional().describe('For the reason `encoding`'),
+});
 
 /** Why a cleanup by age did not delete a child that was in its plan. */
 export const childSkipReason = z.enum([

@@ -8,7 +8,8 @@ import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
-import { childSkipReason, irreversibleReason, planSkipReason } from './job-reasons';
+import { otherEncodings } from './encodings';
+import { childSkipReason, irreversibleReason, skippedZnode } from './job-reasons';
 import { childAge } from './job-requests';
 import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
@@ -213,7 +214,7 @@ export const jobView = z.object({
   /** What the imported backup lacks. */
   missing: z.array(backupPart).optional(),
   leftCount: z.int(),
-  left: z.array(z.object({ path: z.string(), why: planSkipReason })),
+  left: z.array(skippedZnode),
   /** How many of `leftCount` the request asked for. Ephemerals, for example, are left out on purpose. */
   omittedCount: z.int().optional(),
   /** Values whose requests exceed `limit`, the members' jute.maxbuffer. Their changes will fail. */
@@ -265,6 +266,7 @@ export const jobView = z.object({
       listed: z.array(z.object({ path: z.string(), count: z.int() })),
     })
     .optional(),
+  encodings: otherEncodings.optional(),
   /** For a replacement: the values in which the new text gets quotes or escapes. */
   escapedCount: z.int().optional(),
   /** For a sync or a replacement: values that an application will not read as they were typed. The advice says what it reads. */

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { changePreview, changeRow } from './changes';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
+import { encoding } from './encodings';
 import { changesPageMax } from './limits';
 import { watchLimits, watchScopes } from './watch-modes';
 
@@ -153,6 +154,7 @@ export const changeStreamQuery = z.object({
 /** Has one of `text`, `base64` and `omitted`. A znode without a value has the text null. */
 export const streamedValue = z.object({
   text: z.string().nullable().optional(),
+  encoding: encoding.optional().describe('The declared encoding from which `text` was decoded, unless UTF-8'),
   base64: base64.optional(),
   omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'unknown']).optional(),
   version: z.int().nullable(),

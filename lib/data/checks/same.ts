@@ -34,8 +34,11 @@ export async function firstDifference(
   cluster: string,
 ): Promise<LocalizedText | null> {
   const paths = { path: own.path, other: `${cluster}:${other.path}` };
-  const hashOf = async ({ tree, path, stat }: Side) => (await tree.value(path, stat))?.hash;
-  if ((await hashOf(own)) !== (await hashOf(other))) return localize('checks.differentValue', paths);
+  const one = await own.tree.value(own.path, own.stat);
+  const twinValue = await other.tree.value(other.path, other.stat);
+  // The two sides can have different encodings.
+  const part = [one, twinValue].every((value) => value?.isPlain && value.text !== null) ? 'text' : 'hash';
+  if (one?.[part] !== twinValue?.[part]) return localize('checks.differentValue', paths);
   const ours = await persistentChildren(own);
   const theirs = await persistentChildren(other);
   for (const [name, child] of ours) {

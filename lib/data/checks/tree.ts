@@ -42,6 +42,8 @@ export interface CheckedValue {
   readonly hash: string;
   /** The text that the Tree page shows, or null if the value cannot be decoded. */
   readonly text: string | null;
+  /** It is stored as text, in the encoding of its path. */
+  readonly isPlain?: boolean;
   /** Decoding it exceeds a limit of the parser. */
   readonly exceedsLimit?: true;
 }

@@ -4,8 +4,9 @@ import type { Acl } from '@/lib/protocol/data';
 import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
 import { isPlainlyDifferent, isPlainlyDifferentText } from './plainly-different';
 import { hasRules, type ValueRules } from './rules';
+import { needsNoConversion, readAsUtf8 } from './side-encodings';
 import { substituted } from './substitute';
-import { differInEncoding, valueText } from './value-text';
+import { valueText } from './value-text';
 
 /** Compares two trees by content, regardless of versions and timestamps. Pure. */
 
@@ -48,11 +49,14 @@ export const hasValues = (left: Compared, right: Compared): boolean =>
 /** When in doubt, values differ. Null data differs from empty data, because Java clients get `null`. */
 export function isSameValue(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
   if (left === null || right === null) return left === right;
-  if (left.equals(right)) return true;
-  if (!hasRules(rules) && isPlainlyDifferent(left, right)) return false;
-  const one = valueText(left);
-  const other = valueText(right);
-  if (one === null || other === null || one.mark !== other.mark || differInEncoding(one, other)) return false;
+  const { encodings } = rules;
+  const hasSameBytes = left.equals(right);
+  if (hasSameBytes && needsNoConversion(left, encodings)) return true;
+  if (!hasRules(rules) && readAsUtf8(left, right, encodings) && isPlainlyDifferent(left, right)) return false;
+  const one = valueText(left, encodings.left);
+  const other = valueText(right, encodings.right);
+  if (one === null || other === null) return hasSameBytes;
+  if (one.mark !== other.mark && encodings.left === encodings.right) return false;
   const result = substituted(one.text, rules);
   if (result === null || isSameText(result.text, other.text, rules)) return result !== null;
   // The other side also follows the rules without the added quotes, and after a sync whose review named the format.

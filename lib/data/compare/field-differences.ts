@@ -1,12 +1,11 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
 import { canonical, isAttribute, type Field } from '@/lib/data/formats/field';
-import { encodingName } from '@/lib/base/encodings';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
 import type { ValueRules } from './rules';
 import { replaceWords, substituted } from './substitute';
 import { suggestedWords } from './suggest';
-import { differInEncoding, valueText, type ValueText } from './value-text';
+import { valueText, type ValueText } from './value-text';
 
 /** The fields in which two values differ, each with the rules that would make it equal. Pure. */
 
@@ -123,16 +122,17 @@ export function fieldDifferences(
   right: Buffer | null,
   rules: ValueRules,
 ): FieldDifferenceRow[] | null {
-  const one = valueText(left);
-  const other = valueText(right);
+  const { encodings } = rules;
+  const one = valueText(left, encodings.left);
+  const other = valueText(right, encodings.right);
   if (one === null || other === null) return null;
   const first = selectedIn(substituted(one.text, rules)?.text ?? one.text, rules.ignored);
   const second = first && selectedIn(other.text, rules.ignored);
   if (first === null || second === null) return null;
   const hasDocuments = [first, second].some(({ root }) => root.children.length > 1);
   const rows = differingFields(first, second).map((difference) => rowOf(path, difference, hasDocuments));
-  const formatOf = ({ dialect }: SelectedText, { mark, encoding }: ValueText): string =>
-    dialect + (differInEncoding(one, other) ? ` (${encodingName(encoding!)})` : '') + (mark && ' (BOM)');
+  const formatOf = ({ dialect }: SelectedText, { mark }: ValueText): string =>
+    dialect + (mark !== '' && encodings.left === encodings.right ? ' (BOM)' : '');
   const ours = formatOf(first, one);
   const theirs = formatOf(second, other);
   if (ours === theirs) return rows;

@@ -1,8 +1,8 @@
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { unpackedBytesMax } from '@/lib/data/values/decoded-value';
-import { guessForm, textAs } from '@/lib/data/values/read';
+import { encodingInside, guessForm, textAs } from '@/lib/data/values/read';
 import { unpackSync } from '@/lib/data/values/unpack';
-import { encodings } from '@/lib/base/encodings';
+import { encodings, type Encoding } from '@/lib/base/encodings';
 import { encodeAs } from '@/lib/data/values/encode-text';
 import { isMentioned } from './field-pattern';
 import type { Replacement, ValueRules } from './rules';
@@ -30,9 +30,9 @@ function rulesFor(text: string, { everywhere, inFields }: ValueRules): Replaceme
 }
 
 /** Searches the bytes, and the text that the editor shows. */
-function isInBinary(bytes: Uint8Array, rules: ValueRules): boolean {
+function isInBinary(bytes: Uint8Array, encoding: Encoding, rules: ValueRules): boolean {
   const { path = '' } = rules;
-  const shown = textAs(bytes, guessForm(bytes, path) ?? 'utf-8', path) ?? '';
+  const shown = textAs(bytes, guessForm(bytes, path, encoding) ?? 'escaped', path) ?? '';
   const wanted = rulesFor(shown, rules).filter(
     ({ from }) => skipsDoubtful(rules) || Buffer.byteLength(from) >= certainBytesMin,
   );
@@ -43,7 +43,7 @@ function isInBinary(bytes: Uint8Array, rules: ValueRules): boolean {
   );
 }
 
-/** The encoding of a short text can be guessed wrongly, and a value can mix encodings. Shorter words match by chance. */
+/** A short text in GBK can be valid UTF-8, and a value can mix encodings. Shorter words match by chance. */
 function isInOtherEncoding(data: Uint8Array, { text }: ValueText, rules: ValueRules): boolean {
   return rulesFor(text, rules).some(
     ({ from }) => /\P{ASCII}.*\P{ASCII}/su.test(from) && !text.includes(from) && isInAnyEncoding(data, from),
@@ -53,10 +53,11 @@ function isInOtherEncoding(data: Uint8Array, { text }: ValueText, rules: ValueRu
 /** `source` is null if the value is not plain text. */
 export function hidesWords(data: Uint8Array, source: ValueText | null, rules: ValueRules): boolean {
   if (rules.everywhere.length + rules.inFields.length === 0) return false;
-  if (source !== null && source.encoding !== null) return isInOtherEncoding(data, source, rules);
+  if (source !== null && !source.isAscii) return isInOtherEncoding(data, source, rules);
   const unpacked = unpackSync(data, unpackedBytesMax);
   // A Java object can start like a Java string.
   if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java'))
     return skipsDoubtful(rules);
-  return (source === null || unpacked.layers.length > 0) && isInBinary(unpacked.inner, rules);
+  const { inner, layers } = unpacked;
+  return (source === null || layers.length > 0) && isInBinary(inner, encodingInside(layers, rules.encodings.left), rules);
 }

@@ -3,6 +3,7 @@ import { hasValues, isKnownAcl, isSameAcl, isSameKind, type DifferencePart } fro
 import type { CountedPair } from './pair-scope';
 import { isPlainlyDifferent } from './plainly-different';
 import { hasRules, type CompareRules } from './rules';
+import { needsNoConversion, readAsUtf8 } from './side-encodings';
 import type { StoredNode } from './store/records';
 import type { ValueRelation } from './value-relation';
 
@@ -58,12 +59,17 @@ function classifyBoth(
   rest: Verdict,
   rules: CompareRules,
 ): Verdict {
-  if (!hasValues(left, right) || left.hasSameData(right)) return rest;
+  if (!hasValues(left, right)) return rest;
+  const encodings = rules.encodingsAt(path);
+  const hasSameBytes = left.hasSameData(right);
+  if (hasSameBytes && encodings.left === encodings.right) return rest;
   const one = left.data;
   const other = right.data;
+  if (hasSameBytes && (one === null || needsNoConversion(one, encodings))) return rest;
   if (one === null || other === null) return withOtherValue(rest);
   const isScanned = one.length + other.length <= scannedBytesMax && !hasRules(rules.forValue(path));
-  if (isScanned && isPlainlyDifferent(one, other)) return withOtherValue(rest);
+  if (isScanned && readAsUtf8(one, other, encodings) && isPlainlyDifferent(one, other))
+    return withOtherValue(rest);
   return { ...rest, values: { path, left: Buffer.from(one), right: Buffer.from(other) } };
 }
 

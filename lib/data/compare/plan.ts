@@ -1,5 +1,6 @@
 import type { Substitution } from '@/lib/api/comparisons';
 import type { MisreadField } from '@/lib/api/text-writing';
+import type { Lack } from '@/lib/data/values/encode-text';
 import { aclView } from '@/lib/protocol/acl';
 import type { Content, DifferencePart } from './contents';
 import type { PlannedLine } from './plan-file';
@@ -15,11 +16,12 @@ export interface Versions {
 }
 
 /** Why a difference remains: the znode is not known, belongs to a session, has another kind or TTL, or its value cannot be synced. */
-export type NotSyncedReason = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
+export type NotSyncedReason = 'unreadable' | 'ephemeral' | 'kind' | 'encoding' | SyncRefusal;
 
 export interface ZnodeSyncPlan {
   readonly lines: readonly PlannedLine[];
   readonly stays: NotSyncedReason | null;
+  readonly lack?: Lack;
   /** The substitutions in the value that is written. */
   readonly substitutions?: readonly Substitution[];
   readonly misread?: MisreadField;
@@ -36,6 +38,7 @@ function planCreate(
   if (kind === 'ephemeral') return stays('ephemeral');
   const value = syncedValue(data, null, rules.forValue(path));
   if (typeof value === 'string') return stays(value);
+  if (!('data' in value)) return { ...stays('encoding'), lack: value };
   const { data: written, ...notes } = value;
   const line: PlannedLine = {
     op: 'create',
@@ -67,6 +70,7 @@ export function planZnodeSync(
   if (!parts.includes('value')) return { lines: aclLines, stays: why };
   const value = syncedValue(left.data, right.data, rules.forValue(path));
   if (typeof value === 'string') return { lines: aclLines, stays: value };
+  if (!('data' in value)) return { lines: aclLines, stays: 'encoding', lack: value };
   const { data, ...notes } = value;
   return { lines: [{ op: 'set', path, data, version, czxid }, ...aclLines], stays: why, ...notes };
 }

@@ -1,7 +1,7 @@
 import type { DifferencePreview, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { firstChange } from '@/lib/base/text-changes';
-import { encodingName } from '@/lib/base/encodings';
-import { differInEncoding, valueText } from './value-text';
+import type { PairEncodings } from './side-encodings';
+import { valueText } from './value-text';
 
 /** Shortens a difference to one line, for a list. Pure. */
 
@@ -9,20 +9,14 @@ import { differInEncoding, valueText } from './value-text';
 export function previewOfValues(
   left: Uint8Array | null | undefined,
   right: Uint8Array | null | undefined,
+  encodings: PairEncodings,
 ): DifferencePreview | null {
-  const [ours, theirs] = [left, right].map((data) =>
-    data === undefined ? undefined : valueText(data ?? new Uint8Array()),
+  const [ours, theirs] = [left, right].map((data, at) =>
+    data === undefined ? undefined : valueText(data ?? new Uint8Array(), encodings[at === 0 ? 'left' : 'right']),
   );
   if (ours === null || theirs === null) return null;
   const [one, other] = [ours, theirs].map((value) => value && value.mark + value.text);
   if (!(one?.length || other?.length)) return null;
-  if (ours && theirs && one === other && differInEncoding(ours, theirs))
-    return {
-      field: null,
-      left: encodingName(ours.encoding!),
-      right: encodingName(theirs.encoding!),
-      more: 0,
-    };
   const { before, after, ...marks } = firstChange(one, other);
   return {
     field: null,

@@ -1,6 +1,7 @@
 import { isAscii } from 'node:buffer';
 import { mayMatchDescendant, patternMatchesPath } from '@/lib/access/path-pattern';
 import type { UnmatchedRule } from '@/lib/api/comparisons';
+import { keepsAscii, type Encoding } from '@/lib/base/encodings';
 import { mentionedName } from './field-pattern';
 import type { CompareRules, ListedRule } from './rules';
 import type { StoredNode } from './store/records';
@@ -12,6 +13,7 @@ import type { Pair } from './store/sorted-side';
 export interface RuleProbe {
   readonly path: string;
   readonly data: Buffer;
+  readonly encoding: Encoding;
   readonly rules: readonly number[];
 }
 
@@ -56,10 +58,10 @@ export class RuleUsage {
   private open: { readonly at: number; readonly rule: ListedRule; readonly needle: string }[];
 
   constructor(
-    { listed }: CompareRules,
+    private readonly rules: CompareRules,
     private readonly extent: ReadExtent,
   ) {
-    this.open = listed
+    this.open = rules.listed
       .map((rule, at) => ({ at, rule, needle: needleOf(rule) }))
       .filter(({ rule }) => extent.isListed(subtreeOf(rule)));
   }
@@ -83,18 +85,23 @@ export class RuleUsage {
       return !isMatched;
     });
     this.noteMatched(matched);
-    const probeOf = (node: StoredNode | null, candidates: typeof here): RuleProbe[] => {
+    const encodings = this.rules.encodingsAt(path);
+    const probeOf = (node: StoredNode | null, encoding: Encoding, candidates: typeof here): RuleProbe[] => {
       if (node === null || node.dataLength <= 0 || candidates.length === 0) return [];
       const data = node.data!;
-      const text = isAscii(data) ? data.toString('latin1').toLowerCase() : null;
+      const text = keepsAscii(encoding) && isAscii(data) ? data.toString('latin1').toLowerCase() : null;
       const isPlain = text !== null && !mayHideWords.test(text);
       const rules = candidates.filter(({ needle }) => !isPlain || text.includes(needle)).map(({ at }) => at);
-      return rules.length === 0 ? [] : [{ path, data: Buffer.from(data), rules }];
+      return rules.length === 0 ? [] : [{ path, data: Buffer.from(data), encoding, rules }];
     };
     // A substitution changes only the left side.
     const forRight = forValues.filter(({ rule }) => rule.replacement === null);
-    const isSame = left !== null && right !== null && forRight.length > 0 && left.hasSameData(right);
-    return [...probeOf(left, forValues), ...probeOf(isSame ? null : right, forRight)];
+    const mayBeSame = left !== null && right !== null && encodings.left === encodings.right;
+    const isSame = mayBeSame && forRight.length > 0 && left.hasSameData(right);
+    return [
+      ...probeOf(left, encodings.left, forValues),
+      ...probeOf(isSame ? null : right, encodings.right, forRight),
+    ];
   }
 
   /** Call this for a subtree that could not be read. */

@@ -6,6 +6,7 @@ import {
 } from '@/lib/access/path-pattern';
 import type { WriteOptions } from '@/lib/data/formats/write/misread';
 import { parseFieldPattern, type FieldPattern } from './field-pattern';
+import { pairEncodingsOf, type DeclaredSides, type PairEncodings } from './side-encodings';
 
 /** The rules of a comparison: ignored paths, ignored fields, and substitutions. Pure. */
 
@@ -24,9 +25,14 @@ export type FieldReplacement = FieldRule & Replacement;
 export interface RuleOptions extends WriteOptions {
   /** Also leaves out a value in which the text of a rule can be neither found nor ruled out. */
   readonly skipDoubtful?: boolean;
+  /** The left side is an earlier state of the right one, so its bytes fit there whatever they are. */
+  readonly isRestore?: boolean;
+  /** Without it, both sides are UTF-8. */
+  readonly sides?: DeclaredSides | undefined;
 }
 
-export interface ValueRules extends RuleOptions {
+export interface ValueRules extends Omit<RuleOptions, 'sides'> {
+  readonly encodings: PairEncodings;
   /** Its name can decide the format of the value. */
   readonly path?: string;
   readonly ignored: readonly FieldRule[];
@@ -51,6 +57,7 @@ export interface CompareRules {
   /** The ignore rules, and then the substitutions. */
   readonly listed: readonly ListedRule[];
   readonly ignores: (path: string) => boolean;
+  readonly encodingsAt: (path: string) => PairEncodings;
   readonly forValue: (path: string) => ValueRules;
 }
 
@@ -101,8 +108,9 @@ function substitutionOf(text: string): { readonly scope: Scope | null; readonly 
 export function compareRules(
   ignore: readonly string[],
   substitute: readonly string[],
-  { escapes, keyValueFormat, skipDoubtful }: RuleOptions = {},
+  { escapes, keyValueFormat, skipDoubtful, isRestore, sides }: RuleOptions = {},
 ): CompareRules {
+  const encodingsAt = pairEncodingsOf(sides);
   const ignored = ignore.map(scopeOf);
   const substitutions = substitute.map(substitutionOf);
   const everywhere = substitutions.flatMap(({ scope, replacement }) => (scope === null ? [replacement] : []));
@@ -122,7 +130,9 @@ export function compareRules(
       })),
     ],
     ignores: (path) => ignored.some(({ matches, field }) => field === null && matches(path)),
+    encodingsAt,
     forValue: (path) => ({
+      encodings: encodingsAt(path),
       ignored: ignored.flatMap(({ matches, field }) => (field !== null && matches(path) ? [field] : [])),
       inFields: substitutions.flatMap(({ scope, replacement }) =>
         scope?.field && scope.matches(path) ? [{ ...scope.field, ...replacement }] : [],
@@ -132,6 +142,7 @@ export function compareRules(
       escapes,
       keyValueFormat,
       skipDoubtful,
+      isRestore,
     }),
   };
 }

@@ -7,11 +7,17 @@ import { isMentioned } from './field-pattern';
 import { hidesWords } from './hidden-words';
 import { editsKeepingIgnored, selectedIn, type SelectedText } from './keep-ignored';
 import { hasRules, type FieldRule, type ValueRules } from './rules';
-import { structureOf } from '@/lib/data/formats/structure';
+import { needsNoConversion } from './side-encodings';
 import type { Encoding } from '@/lib/base/encodings';
-import { encodeAs } from '@/lib/data/values/encode-text';
+import { encodeAs, lackOf, type Lack } from '@/lib/data/values/encode-text';
+import { structureOf } from '@/lib/data/formats/structure';
+import { unpackedBytesMax } from '@/lib/data/values/decoded-value';
+import { encodingInside } from '@/lib/data/values/read';
+import { isPlainlyUndecoded, isTextBeyondAscii } from '@/lib/data/values/undecoded';
+import { mayBePacked, unpackSync } from '@/lib/data/values/unpack';
+import { textIn } from '@/lib/base/decode-text';
 import { substituted, type Substituted } from './substitute';
-import { differInEncoding, valueText } from './value-text';
+import { valueText } from './value-text';
 
 /** The value that a sync writes: the left value after substitutions, with the ignored fields of the right value. Pure. */
 
@@ -23,7 +29,8 @@ export interface SyncedValue {
 
 /**
  * Ignored fields cannot be kept; they would come along into a new value; a value cannot be parsed to find them; a
- * substitution cannot be made exactly; its text is in a value that is not plain text; the encoding lacks a new character.
+ * substitution cannot be made exactly; its text is in a value that is not plain text; one value is text and the other may
+ * be text in another encoding; packed text would have to be converted.
  */
 export type SyncRefusal =
   | 'onPurpose'
@@ -31,7 +38,8 @@ export type SyncRefusal =
   | 'unparsed'
   | 'substitution'
   | 'undecodable'
-  | 'encoding';
+  | 'otherEncoding'
+  | 'packedText';
 
 /** A plan lists each substitution of a value, up to this number. */
 const substitutionsMax = 10_000;
@@ -74,45 +82,58 @@ function substitutedSafely(text: string, rules: ValueRules): Substituted | null 
   return dialect === undefined || dialect === structureOf(result.text, format)?.dialect ? result : null;
 }
 
-/** The next comparison, and the review, must read the bytes as the same text. */
-function encoded(text: string, encoding: Encoding): Buffer | SyncRefusal {
-  if (encoding === 'utf-8') return Buffer.from(text);
-  const bytes = encodeAs(text, encoding);
-  if (bytes === null) return 'encoding';
-  return valueText(bytes)?.text === text ? Buffer.from(bytes) : 'substitution';
+/** Whether the bytes hold text that would be misread without conversion. What cannot be unpacked here may. */
+function isPackedText(data: Buffer, { encodings }: ValueRules): boolean {
+  if (!mayBePacked(data)) return false;
+  const unpacked = unpackSync(data, unpackedBytesMax);
+  if (unpacked === null) return true;
+  const { inner, layers } = unpacked;
+  const [left, right] = [encodingInside(layers, encodings.left), encodingInside(layers, encodings.right)];
+  return layers.length > 0 && textIn(inner, left) !== null && !needsNoConversion(inner, { left, right });
 }
 
-/** An ignored field keeps its bytes, so only its ASCII can move into a value with another encoding. */
-const copiesNonAscii = (edits: readonly Edit[], source: string): boolean =>
-  edits.some(({ span, text }) => /\P{ASCII}/u.test(text) && text !== source.slice(...span));
+/** A value that is not valid in the target's encoding shows that its application may use another. */
+const mixesEncodings = (one: Buffer, other: Buffer, encoding: Encoding): boolean =>
+  isTextBeyondAscii(one, encoding) && isPlainlyUndecoded(other, encoding);
 
-/**
- * `right` is null if the right side has no such znode, or null data. The result has the encoding of the left value, or
- * that of the right value if the left one is ASCII.
- */
+/** `right` is null if the right side has no such znode, or null data. Text gets the encoding of the right side. */
 export function syncedValue(
   left: Buffer | null,
   right: Buffer | null,
   rules: ValueRules,
-): SyncedValue | SyncRefusal {
-  if (!hasRules(rules)) return { data: left, substitutions: [] };
-  const { ignored } = rules;
-  const source = valueText(left);
-  const target = valueText(right);
+): SyncedValue | SyncRefusal | Lack {
+  const isConverted = left !== null && !needsNoConversion(left, rules.encodings);
+  if (isConverted && isPackedText(left, rules)) return 'packedText';
+  const value =
+    isConverted || hasRules(rules) ? rewritten(left, right, rules) : { data: left, substitutions: [] };
+  if (typeof value === 'string' || !('data' in value) || !value.data || !right || rules.isRestore) return value;
+  const { right: encoding } = rules.encodings;
+  const isMixed = mixesEncodings(value.data, right, encoding) || mixesEncodings(right, value.data, encoding);
+  return isMixed ? 'otherEncoding' : value;
+}
+
+function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules): ReturnType<typeof syncedValue> {
+  const { ignored, encodings } = rules;
+  const source = valueText(left, encodings.left);
+  const target = valueText(right, encodings.right);
   const replaced = source === null ? undefined : substitutedSafely(source.text, rules);
   if (replaced === null) return 'substitution';
   // A rule may replace Base64 as it is stored.
-  const isReplacedAscii = source?.encoding === null && replaced?.text !== source.text;
+  const isReplacedAscii = source?.isAscii === true && replaced?.text !== source.text;
   if (left !== null && !isReplacedAscii && hidesWords(left, source, rules)) return 'undecodable';
   const read = (text: string | undefined): SelectedText | null =>
     text === undefined || ignored.length === 0 ? null : selectedIn(text, ignored);
   const own = read(replaced?.text);
-  const written = (edits: readonly Edit[]): SyncedValue | SyncRefusal => {
+  const written = (edits: readonly Edit[]): SyncedValue | SyncRefusal | Lack => {
     if (source === null || replaced === undefined) return { data: left, substitutions: [] };
-    const substitutions = afterEdits(replaced.substitutions, edits, source.mark.length);
-    const text = source.mark + applyEdits(replaced.text, edits);
-    const data = encoded(text, source.encoding ?? target?.encoding ?? 'utf-8');
-    if (typeof data === 'string') return substitutions.length === 0 ? 'onPurpose' : data;
+    const isSameEncoding = encodings.left === encodings.right;
+    // Whether a program expects a byte order mark goes with its encoding.
+    const mark = (isSameEncoding ? source : target)?.mark ?? '';
+    const substitutions = afterEdits(replaced.substitutions, edits, mark.length);
+    const text = mark + applyEdits(replaced.text, edits);
+    const bytes = isSameEncoding && text === mark + source.text ? left : encodeAs(text, encodings.right);
+    if (bytes === null) return lackOf(text, encodings.right) ?? 'substitution';
+    const data = Buffer.from(bytes);
     return {
       data,
       substitutions,
@@ -126,8 +147,5 @@ export function syncedValue(
   if (isLeftUnclear || (other === null && mayHide(right, target?.text, ignored))) return 'unparsed';
   if (!hasIgnored(own) && !hasIgnored(other)) return written([]);
   const edits = own && other && editsKeepingIgnored(own, other, ignored);
-  if (edits === null) return 'onPurpose';
-  return differInEncoding(source!, target!) && copiesNonAscii(edits, own!.text)
-    ? 'onPurpose'
-    : written(edits);
+  return edits === null ? 'onPurpose' : written(edits);
 }

@@ -1,6 +1,8 @@
 import { isAscii, isUtf8 } from 'node:buffer';
-import { legacyTextOf } from '@/lib/data/values/legacy-text';
+import { decodeAs } from '@/lib/base/decode-text';
 import type { Encoding } from '@/lib/base/encodings';
+import { readsAsUtf8 } from '@/lib/data/values/reads-as-utf8';
+import { mayBePacked, unpackSync } from '@/lib/data/values/unpack';
 
 /** Null if the bytes are not UTF-8. */
 export function utf8TextOf(data: Uint8Array): string | null {
@@ -11,8 +13,8 @@ export interface ValueText {
   /** The byte order mark, or nothing. It counts as a difference, because many parsers fail on it. */
   readonly mark: string;
   readonly text: string;
-  /** Null for ASCII, which fits every encoding. */
-  readonly encoding: Encoding | null;
+  /** Whether the bytes are ASCII. */
+  readonly isAscii: boolean;
 }
 
 export function hasControlCharacter(text: string): boolean {
@@ -20,18 +22,18 @@ export function hasControlCharacter(text: string): boolean {
   return /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(text);
 }
 
-/** Null for null data and for binary data, in which a replacement would break lengths and checksums. */
-export function valueText(data: Uint8Array | null): ValueText | null {
-  if (data === null) return null;
-  const encoding = isAscii(data) ? null : 'utf-8';
-  const legacy = encoding && legacyTextOf(data);
-  if (legacy !== null) return { mark: '', ...legacy };
-  const whole = utf8TextOf(data);
-  if (whole === null || hasControlCharacter(whole)) return null;
-  const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
-  return { mark, text: whole.slice(mark.length), encoding };
-}
+/** Compressed bytes that look like text are short. */
+const unpackedBytesMax = 1_048_576;
 
-/** Programs read bytes, so the same text in two encodings is a difference. */
-export const differInEncoding = (one: ValueText, other: ValueText): boolean =>
-  one.encoding !== null && other.encoding !== null && one.encoding !== other.encoding;
+const isPacked = (data: Uint8Array): boolean =>
+  mayBePacked(data) && unpackSync(data, unpackedBytesMax)?.layers.length !== 0;
+
+/** Null for null data, for undecoded data, and for binary data, in which a replacement would break lengths and checksums. */
+export function valueText(data: Uint8Array | null, encoding: Encoding): ValueText | null {
+  if (data === null) return null;
+  const isLikeUtf8 = readsAsUtf8(data, encoding);
+  const whole = isLikeUtf8 ? utf8TextOf(data) : decodeAs(data, encoding);
+  if (whole === null || hasControlCharacter(whole) || (!isLikeUtf8 && isPacked(data))) return null;
+  const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
+  return { mark, text: whole.slice(mark.length), isAscii: isLikeUtf8 && isAscii(data) };
+}

@@ -1,7 +1,8 @@
+import { textIn } from '@/lib/base/decode-text';
+import type { Encoding } from '@/lib/base/encodings';
 import type { MarkedChange } from '@/lib/base/marked-change';
-import { isReadable } from '@/lib/base/readable';
 import { excerpts, firstChange, rowDiff } from '@/lib/base/text-changes';
-import { decodeText, hexText } from '@/lib/data/values/bytes';
+import { hexText } from '@/lib/data/values/bytes';
 import { formatOf, type Format } from './detect';
 import { childName, type Documents, type Field } from './field';
 import { readEnv } from './read/env';
@@ -116,10 +117,9 @@ function fieldPreview(from: string, to: string): ValuePreview | null {
 }
 
 /** Returns null for binary data. */
-export function textOf(value: Value): string | null | undefined {
+export function textOf(value: Value, encoding: Encoding = 'utf-8'): string | null | undefined {
   if (value === undefined) return undefined;
-  const text = value === null ? 'null' : decodeText(value);
-  return text !== null && isReadable(text) ? text : null;
+  return value === null ? 'null' : textIn(value, encoding);
 }
 
 function hexPreview(before: Value, after: Value): ValuePreview {
@@ -143,8 +143,8 @@ export function textPreview(old: string | undefined, now: string | undefined): V
   return fieldPreview(old, now) ?? firstChange(old, now);
 }
 
-export function valuePreview(before: Value, after: Value): ValuePreview {
-  const old = textOf(before);
-  const now = textOf(after);
+export function valuePreview(before: Value, after: Value, encoding: Encoding = 'utf-8'): ValuePreview {
+  const old = textOf(before, encoding);
+  const now = textOf(after, encoding);
   return old === null || now === null ? hexPreview(before, after) : textPreview(old, now);
 }

@@ -1,4 +1,5 @@
 import { searchFields, type SearchField, type ValuePreview } from '@/lib/api/searches';
+import type { Encoding } from '@/lib/base/encodings';
 import { wordsOf } from '@/lib/base/matches-words';
 import { readableName, shortPath } from '@/lib/base/readable-names';
 import { needsIndentedJson, type SearchPattern } from '@/lib/base/search-pattern';
@@ -6,10 +7,11 @@ import { hideSecrets } from '@/lib/base/secrets/hide';
 import { StoredText } from '@/lib/data/formats/stored-text';
 import { hasSecretBytes } from '@/lib/data/formats/without-secrets';
 import { nodeName } from '@/lib/protocol/path';
-import { legacyTextOf } from '@/lib/data/values/legacy-text';
-import type { Schema } from '@/lib/data/values/decoded-value';
+import { isEncoding, type DecodedValue, type Schema } from '@/lib/data/values/decoded-value';
+import { readsAsUtf8 } from '@/lib/data/values/reads-as-utf8';
 import { simpleTextOf } from './simple-text';
 import { SpellingFilter } from './spelling-filter';
+import { mayMissSecrets } from './unhidden-secrets';
 import { readValueWithZstd } from './zstd';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
@@ -27,19 +29,27 @@ export interface SearchCriteria {
   readonly previews?: boolean;
 }
 
+/** What users declared for a path. */
+export interface ValueFormat {
+  readonly schema: Schema | null;
+  readonly encoding: Encoding;
+}
+
 export interface Match {
   readonly places: SearchField[];
   readonly excerpt: string | null;
   /** The value is too large to unpack, or damaged. `places` can then be empty. */
   readonly isUnparsed?: true;
+  /** The value is not text in its encoding, so only the parts that are UTF-8 could match. */
+  readonly isUndecoded?: true;
   readonly preview?: Pick<ValuePreview, 'count' | 'matches'> & { readonly kept: 'binary' | 'escape' | null };
 }
 
-export const asUnparsed = (match: Match | null): Match => ({
+export const flagged = (match: Match | null, flag: 'isUnparsed' | 'isUndecoded'): Match => ({
   places: [],
   excerpt: null,
   ...match,
-  isUnparsed: true,
+  [flag]: true,
 });
 
 /** The secrets of a larger value are found in a parser process, which has a time limit. */
@@ -48,12 +58,6 @@ const before = 30;
 const after = 90;
 /** Only this much of a compressed value is searched, so that one znode does not delay the others. */
 export const unpackedBytesMax = 4 * 1_048_576;
-
-/**
- * Whether text in an encoding such as GBK is also searched as UTF-8, which a part of it may be. ASCII would only find
- * more where it is the second byte of a character.
- */
-export const mayFindMixedText = (wanted: string): boolean => /\P{ASCII}/u.test(wanted);
 
 /** A path without these reads as it is stored. */
 const encodedName = /%|\d{13}/;
@@ -81,14 +85,17 @@ export class Matcher {
   }
 
   /** Decodes nothing that needs a parser process. Returns undefined for such a value. */
-  simple(path: string, data: Buffer | null): Match | null | undefined {
+  simple(path: string, data: Buffer | null, encoding: Encoding): Match | null | undefined {
     if (data === null || !this.inValue) return this.withExcerpt(path, null);
-    if (this.hidesSecrets && data.length > hiddenInlineBytesMax) return undefined;
-    const text = simpleTextOf(data);
+    const isLikeUtf8 = readsAsUtf8(data, encoding);
+    if (this.hidesSecrets && (data.length > hiddenInlineBytesMax || !isLikeUtf8)) return undefined;
+    const text = simpleTextOf(data, encoding);
     if (text === undefined) return undefined;
     // Decoding changes the length of base64, so such a text is the stored one.
-    const stored = text?.length === data.length && data.length > 8 ? text : data.toString('utf8');
-    if (text === null) return this.withExcerpt(path, this.excerptInBytes(path, data, stored));
+    const isStored = text !== null && (!isLikeUtf8 || (text.length === data.length && data.length > 8));
+    const stored = isStored ? text : data.toString('utf8');
+    if (text === null)
+      return flagged(this.withExcerpt(path, this.excerptInBytes(path, data, stored)), 'isUndecoded');
     const folded = this.folded(text);
     const excerpt = (text === stored ? null : this.excerptIn(stored)) ?? this.excerptIn(text, folded);
     const shown = excerpt === null ? text : this.shown(path, text);
@@ -97,20 +104,26 @@ export class Matcher {
   }
 
   /** Prefers an excerpt of the stored value to one of the decoded value, except for a protobuf message. */
-  async decoding(path: string, data: Uint8Array, schema: Schema | null): Promise<Match | null> {
+  async decoding(path: string, data: Uint8Array, format: ValueFormat): Promise<Match | null> {
     if (!this.inValue) return this.withExcerpt(path, null);
-    const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
-    const isLegacy = !mayFindMixedText(this.needle) && legacyTextOf(data) !== null;
-    const asStored = isLegacy ? null : this.excerptIn(stored);
-    if (asStored !== null && schema === null && !this.hidesSecrets) return this.withExcerpt(path, asStored);
-    const { text, stuck } = await readValueWithZstd(data, { path, schema, bytesMax: unpackedBytesMax });
-    if (text === null) {
-      const match = this.withExcerpt(path, asStored && this.excerptInBytes(path, data, stored));
-      return stuck === null ? match : asUnparsed(match);
-    }
+    const value = await readValueWithZstd(data, { path, ...format, bytesMax: unpackedBytesMax });
+    const match = this.withExcerpt(path, this.excerptInDecoded(path, data, value));
+    if (value.text === null && value.stuck !== null) return flagged(match, 'isUnparsed');
+    return value.isUndecoded ? flagged(match, 'isUndecoded') : match;
+  }
+
+  private excerptInDecoded(path: string, data: Uint8Array, value: DecodedValue): string | null {
+    const { text, form, layers } = value;
+    // The second byte of a character in GBK can be an ASCII letter.
+    const isPlain = form !== null && isEncoding(form) && layers.length === 0;
+    const stored = isPlain ? text! : Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
+    if (text === null) return this.excerptInBytes(path, data, stored);
+    const asStored = this.excerptIn(stored);
+    if (asStored !== null && form !== 'schema' && !this.hidesSecrets) return asStored;
     const shown = this.shown(path, text);
-    const excerpt = this.excerptIn(shown) ?? this.excerptAsShown(path, shown);
-    return this.withExcerpt(path, excerpt ?? (shown === text ? asStored : null));
+    const excerpt =
+      this.excerptIn(shown) ?? this.excerptAsShown(path, shown) ?? (shown === text ? asStored : null);
+    return excerpt !== null && this.hidesSecrets && mayMissSecrets(value, path) ? null : excerpt;
   }
 
   private shown(path: string, text: string): string {

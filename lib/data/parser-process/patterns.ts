@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { createContext, Script } from 'node:vm';
 import { ApiError } from '@/lib/api/errors';
 import { searchFields, type ValueMatch } from '@/lib/api/searches';
@@ -9,18 +8,17 @@ import {
   type StoredTextOptions,
   type TextMatch,
 } from '@/lib/data/formats/stored-text';
-import type { Schema } from '@/lib/data/values/decoded-value';
-import { legacyTextOf } from '@/lib/data/values/legacy-text';
 import { nodeName } from '@/lib/protocol/path';
 import type { Encoding } from '@/lib/base/encodings';
+import { decodeAs } from '@/lib/base/decode-text';
 import {
-  asUnparsed,
+  flagged,
   excerptOf,
   decodedPath,
-  mayFindMixedText,
   unpackedBytesMax,
   type Match,
   type SearchCriteria,
+  type ValueFormat,
 } from './match';
 import { simpleTextOf } from './simple-text';
 import { readValueWithZstd } from './zstd';
@@ -51,10 +49,9 @@ export function withinLimit<Result>(work: () => Result, currentPath: () => strin
   }
 }
 
-export interface SearchedZnode {
+export interface SearchedZnode extends ValueFormat {
   readonly path: string;
   readonly data: Uint8Array | null;
-  readonly schema: Schema | null;
 }
 
 interface ValueTexts {
@@ -62,32 +59,30 @@ interface ValueTexts {
   readonly texts: readonly StoredText[];
   /** Null unless the value is stored as the first text, so that a replacement can write it. */
   readonly encoding: Encoding | null;
-  readonly isUnparsed?: boolean;
+  readonly flag?: 'isUnparsed' | 'isUndecoded' | undefined;
 }
 
 const withoutBom = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text);
 const bufferOf = (data: Uint8Array): Buffer => Buffer.from(data.buffer, data.byteOffset, data.byteLength);
 
 export async function textsOf(
-  { path, data, schema }: SearchedZnode,
+  { path, data, schema, encoding }: SearchedZnode,
   { text: wanted, keyValueFormat }: Pick<StoredTextOptions, 'keyValueFormat'> & { readonly text: string },
 ): Promise<ValueTexts> {
   const options = { path, isIndented: needsIndentedJson(wanted), keyValueFormat, decodesUrls: true };
   if (data === null) return { texts: [], encoding: null };
-  const stored = new StoredText(withoutBom(bufferOf(data).toString('utf8')), options);
-  let text = schema === null ? simpleTextOf(bufferOf(data)) : undefined;
-  const legacy = text === undefined && (schema?.read(data) ?? null) === null ? legacyTextOf(data) : null;
-  if (legacy !== null) {
-    const texts = [new StoredText(legacy.text, options), ...(mayFindMixedText(wanted) ? [stored] : [])];
-    return { texts, encoding: legacy.encoding };
-  }
-  let stuck = null;
-  if (text === undefined)
-    ({ text, stuck } = await readValueWithZstd(data, { path, schema, bytesMax: unpackedBytesMax }));
-  if (text === null) return { texts: [stored], encoding: null, isUnparsed: stuck !== null };
-  const decoded = withoutBom(text);
-  if (decoded !== stored.source) return { texts: [new StoredText(decoded, options), stored], encoding: null };
-  return { texts: [stored], encoding: isUtf8(data) ? 'utf-8' : null };
+  const bytes = bufferOf(data);
+  const simple = schema === null ? simpleTextOf(bytes, encoding) : undefined;
+  const { text, stuck, isUndecoded } =
+    simple === undefined
+      ? await readValueWithZstd(data, { path, schema, encoding, bytesMax: unpackedBytesMax })
+      : { text: simple, stuck: null, isUndecoded: simple === null };
+  const textOf = (source: string): StoredText => new StoredText(withoutBom(source), options);
+  if (!isUndecoded && text !== null && text === decodeAs(data, encoding))
+    return { texts: [textOf(text)], encoding };
+  const texts = [...(text === null ? [] : [textOf(text)]), textOf(bytes.toString('utf8'))];
+  const flag = isUndecoded ? 'isUndecoded' : text === null && stuck !== null ? 'isUnparsed' : undefined;
+  return { texts, encoding: null, flag };
 }
 
 export const hasAny = (matches: Iterator<TextMatch>): boolean => matches.next().done !== true;
@@ -138,7 +133,8 @@ export class PatternMatcher {
       () =>
         znodes.map(({ path }, index) => {
           const match = this.matchOf((current = path), values[index]!);
-          return values[index]!.isUnparsed === true ? asUnparsed(match) : match;
+          const { flag } = values[index]!;
+          return flag === undefined ? match : flagged(match, flag);
         }),
       () => current,
     );

@@ -4,7 +4,7 @@ import { matchesIn, type StoredText, type TextMatch } from '@/lib/data/formats/s
 import type { Misread, WriteOptions } from '@/lib/data/formats/write/misread';
 import type { Insertion } from '@/lib/data/formats/write/parts';
 import { writeMatches } from '@/lib/data/formats/write/write-matches';
-import { encodeAs } from '@/lib/data/values/encode-text';
+import { encodeAs, lackOf, type Lack } from '@/lib/data/values/encode-text';
 import { hasAny, textsOf, withinLimit, type SearchedZnode } from './patterns';
 
 /** Replaces the matches of a user's pattern in a value. */
@@ -14,7 +14,8 @@ export interface Replacement extends SearchPattern, WriteOptions {
 }
 
 interface Skipped {
-  readonly skipped: 'binary' | 'encoding' | 'escape' | 'tooLarge';
+  readonly skipped: 'binary' | 'otherEncoding' | 'encoding' | 'escape' | 'tooLarge';
+  readonly lack?: Lack | undefined;
 }
 
 export type ReplacedValue =
@@ -22,11 +23,10 @@ export type ReplacedValue =
   | { readonly data: Buffer; readonly misread: Misread | null; readonly isEscaped: boolean };
 
 function insertionsIn(
-  texts: readonly StoredText[],
+  text: StoredText,
   wanted: Replacement,
   lengthMax: number,
 ): Insertion[] | Skipped {
-  const text = texts[0]!;
   const pattern = compilePattern(wanted, 'value');
   const storedMatch = ({ start, end }: TextMatch): TextMatch | undefined =>
     [...matchesIn(text.stored, pattern, { start, end })].find(
@@ -45,8 +45,6 @@ function insertionsIn(
     if (length > lengthMax) return { skipped: 'tooLarge' };
   }
   if (insertions.length > 0) return insertions;
-  // The search found it in a part that has another encoding.
-  if (texts[1]?.has(pattern) === true) return { skipped: 'binary' };
   return hasAny(matchesIn(text.stored, pattern)) ? { skipped: 'escape' } : insertions;
 }
 
@@ -57,11 +55,11 @@ export async function replaceInValue(
   bytesMax: number,
 ): Promise<ReplacedValue> {
   const { escapes } = wanted;
-  const { texts, encoding } = await textsOf(znode, wanted);
-  if (encoding === null) return { skipped: 'binary' };
+  const { texts, encoding, flag } = await textsOf(znode, wanted);
+  if (encoding === null) return { skipped: flag === 'isUndecoded' ? 'otherEncoding' : 'binary' };
   const text = texts[0]!;
   const insertions = withinLimit(
-    () => insertionsIn(texts, wanted, bytesMax),
+    () => insertionsIn(text, wanted, bytesMax),
     () => znode.path,
   );
   if ('skipped' in insertions) return insertions;
@@ -71,9 +69,13 @@ export async function replaceInValue(
   // Half of a surrogate pair has no UTF-8 form.
   if (/\p{Cs}/u.test(replaced)) return { skipped: 'binary' };
   const bytes = encodeAs(replaced, encoding);
-  if (bytes === null) return { skipped: 'encoding' };
-  const bomBytes = encoding === 'utf-8' ? znode.data.length - Buffer.byteLength(text.source) : 0;
-  const data = Buffer.concat([znode.data.subarray(0, bomBytes), bytes]);
+  if (bytes === null) return { skipped: 'encoding', lack: lackOf(replaced, encoding) };
+  // The rest is the byte order mark. A character that has two codes would change outside the matches.
+  const before = encodeAs(text.source, encoding);
+  const markBytes = znode.data.length - (before?.length ?? 0);
+  if (before === null || markBytes < 0 || Buffer.compare(before, znode.data.subarray(markBytes)) !== 0)
+    return { skipped: 'binary' };
+  const data = Buffer.concat([znode.data.subarray(0, markBytes), bytes]);
   const isEscaped = written.edits.some((edit, index) => edit.text !== insertions[index]!.text);
   return data.length > bytesMax ? { skipped: 'tooLarge' } : { data, misread: written.misread, isEscaped };
 }

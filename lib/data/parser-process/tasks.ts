@@ -8,6 +8,7 @@ import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import type { Schema } from '@/lib/data/values/decoded-value';
+import type { Encoding } from '@/lib/base/encodings';
 import type { SearchCriteria } from './match';
 import type { Replacement } from './replace';
 
@@ -27,14 +28,19 @@ interface StoredValue {
   readonly data: Uint8Array;
   /** The protobuf message that the value has according to its path. */
   readonly message: string | null;
+  readonly encoding: Encoding;
 }
 
-interface PreviewedChange extends Omit<StoredValue, 'data'> {
+interface DecodeOptions {
+  readonly bytesMax?: number;
+  /** Set if the result leaves the console. */
+  readonly hidesSecrets?: boolean;
+}
+
+interface PreviewedChange extends Omit<StoredValue, 'data'>, DecodeOptions {
   /** Null is a znode without data, and undefined is no znode. */
   readonly before: Uint8Array | null | undefined;
   readonly after: Uint8Array | null | undefined;
-  readonly bytesMax: number;
-  readonly hidesSecrets?: boolean;
 }
 
 type Sync = Parameters<typeof planZnodeSync>;
@@ -48,7 +54,7 @@ async function schemasIn(set: Uint8Array | null): Promise<(message: string | nul
 }
 
 export const tasks = {
-  async valueRelation({ ignore, substitute, ...writing }: ComparisonRules) {
+  async valueRelation({ ignore, substitute, ...writing }: ComparisonRules & RuleOptions) {
     const { relationOf } = await import('@/lib/data/compare/value-relation');
     const rules = compareRules(ignore, substitute, writing);
     return ({ path, left, right }: ValuePair) => relationOf(left, right, rules.forValue(path));
@@ -60,7 +66,7 @@ export const tasks = {
     return (probe: RuleProbe) => matchingRules(probe, rules);
   },
 
-  async fieldDifferences({ ignore, substitute, ...writing }: ComparisonRules) {
+  async fieldDifferences({ ignore, substitute, ...writing }: ComparisonRules & RuleOptions) {
     const { fieldDifferences } = await import('@/lib/data/compare/field-differences');
     const rules = compareRules(ignore, substitute, writing);
     return ({ path, left, right }: ValuePair) => fieldDifferences(path, left, right, rules.forValue(path));
@@ -75,30 +81,36 @@ export const tasks = {
 
   async decode(set: Uint8Array | null) {
     const { readValueWithZstd } = await import('./zstd');
+    const { mayMissSecrets } = await import('./unhidden-secrets');
     const schemaOf = await schemasIn(set);
-    return async ({ data, message, ...options }: StoredValue & { readonly bytesMax?: number }) => {
-      const { text, form, layers } = await readValueWithZstd(data, { ...options, schema: schemaOf(message) });
-      return { text, form, packings: layers.map(({ packing }) => packing) };
+    return async ({ data, message, hidesSecrets = false, ...options }: StoredValue & DecodeOptions) => {
+      const value = await readValueWithZstd(data, { ...options, schema: schemaOf(message) });
+      const { text, form, layers, isUndecoded } = value;
+      const isWithheld = hidesSecrets && mayMissSecrets(value, options.path);
+      return { text, form, packings: layers.map(({ packing }) => packing), isUndecoded, isWithheld };
     };
   },
 
   async preview(set: Uint8Array | null) {
     const { readValueWithZstd } = await import('./zstd');
-    const { previewWithoutSecrets } = await import('@/lib/data/formats/without-secrets');
+    const { mayMissSecrets } = await import('./unhidden-secrets');
+    const { hiddenPreview, previewWithoutSecrets } = await import('@/lib/data/formats/without-secrets');
     const { valuePreview } = await import('@/lib/data/formats/change-preview');
     const schemaOf = await schemasIn(set);
-    return async ({ before, after, message, hidesSecrets, ...options }: PreviewedChange) => {
-      const textOf = async (data: PreviewedChange['before']) => {
-        const text = data && (await readValueWithZstd(data, { ...options, schema: schemaOf(message) })).text;
-        return typeof text === 'string' ? Buffer.from(text) : data;
+    return async ({ before, after, message, hidesSecrets = false, ...options }: PreviewedChange) => {
+      const read = async (data: PreviewedChange['before']) => {
+        const value = data && (await readValueWithZstd(data, { ...options, schema: schemaOf(message) }));
+        const isWithheld = hidesSecrets && Boolean(value && mayMissSecrets(value, options.path));
+        return { bytes: typeof value?.text === 'string' ? Buffer.from(value.text) : data, isWithheld };
       };
-      const old = await textOf(before);
-      const now = await textOf(after);
+      const sides = [await read(before), await read(after)] as const;
+      if (sides.some(({ isWithheld }) => isWithheld)) return hiddenPreview(before, after);
+      const [{ bytes: old }, { bytes: now }] = sides;
       // The stored bytes would show a secret in another encoding, such as base64.
-      if (hidesSecrets === true) return previewWithoutSecrets(old, now, options.path);
-      // Only the packing or the encoding has changed.
+      if (hidesSecrets) return previewWithoutSecrets(old, now, options.path);
+      // Only the packing has changed.
       const isSame = old && now && Buffer.compare(old, now) === 0;
-      return isSame ? valuePreview(before, after) : valuePreview(old, now);
+      return isSame ? valuePreview(before, after, options.encoding) : valuePreview(old, now);
     };
   },
 
@@ -106,7 +118,8 @@ export const tasks = {
     const { Matcher } = await import('./match');
     const matcher = new Matcher(wanted);
     const schemaOf = await schemasIn(set);
-    return ({ path, data, message }: StoredValue) => matcher.decoding(path, data, schemaOf(message));
+    return ({ path, data, message, encoding }: StoredValue) =>
+      matcher.decoding(path, data, { schema: schemaOf(message), encoding });
   },
 
   async searchPattern({ wanted, set }: { readonly wanted: SearchCriteria; readonly set: Uint8Array | null }) {
@@ -114,14 +127,14 @@ export const tasks = {
     const matcher = new PatternMatcher(wanted);
     const schemaOf = await schemasIn(set);
     return (znodes: readonly (Omit<StoredValue, 'data'> & { readonly data: Uint8Array | null })[]) =>
-      matcher.matches(znodes.map(({ path, data, message }) => ({ path, data, schema: schemaOf(message) })));
+      matcher.matches(znodes.map(({ message, ...znode }) => ({ ...znode, schema: schemaOf(message) })));
   },
 
   async replace({ wanted, set }: { readonly wanted: Replacement; readonly set: Uint8Array | null }) {
     const { replaceInValue } = await import('./replace');
     const schemaOf = await schemasIn(set);
-    return ({ path, data, message, bytesMax }: StoredValue & { readonly bytesMax: number }) =>
-      replaceInValue(wanted, { path, data, schema: schemaOf(message) }, bytesMax);
+    return ({ message, bytesMax, ...znode }: StoredValue & { readonly bytesMax: number }) =>
+      replaceInValue(wanted, { ...znode, schema: schemaOf(message) }, bytesMax);
   },
 
   async review(_: null) {

@@ -42,3 +42,14 @@ export function lackedCharacter(text: string, encoding: Encoding): string | null
   const code = `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
   return /[\p{C}\p{Z}\p{M}]/u.test(found) ? code : `${found} (${code})`;
 }
+
+/** Why a plan leaves out a value. */
+export interface Lack {
+  readonly encoding: Encoding;
+  readonly character: string;
+}
+
+export function lackOf(text: string, encoding: Encoding): Lack | undefined {
+  const character = lackedCharacter(text, encoding);
+  return character === null ? undefined : { encoding, character };
+}

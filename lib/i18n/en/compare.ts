@@ -59,6 +59,8 @@ export const compare = {
       'In {name}, {count, plural, one {# znode} other {# znodes}} changed during the comparison. Refresh for an exact result.',
     noAcls: 'ACLs were not compared: {name} has none.',
     unread: '{count, plural, one {# znode} other {# znodes}} could not be compared.',
+    undecoded:
+      '{count, plural, one {# value is} other {# values are}} binary or in another encoding, and only compared as bytes. The first is',
     masked:
       '{count, plural, one {# masked value was} other {# masked values were}} not compared. You need the reveal permission for that.',
     missing: '{path} does not exist in {name}.',

@@ -152,6 +152,8 @@ export const jobs = {
     binary: 'its value, or the result, is not plain text',
     undecodable: 'its value may contain the text of a rule, but cannot be decoded; edit it by hand',
     encoding: 'the encoding of its value lacks a character of the new text; edit it by hand',
+    otherEncoding: 'a value is not valid in the encoding of its path; open it to choose the encoding',
+    packedText: 'its value is packed, so it cannot be converted to the encoding of the target',
     tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',
     kind: 'its type or TTL cannot be changed',
@@ -277,6 +279,8 @@ export const jobs = {
   },
   guessedEncoding:
     'The file was read as {encoding}, and its values are written in UTF-8. If they look wrong, save the file as UTF-8.',
+  encodings: 'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
+  lacks: '{encoding} has no {character}',
   escaped:
     'In {count, plural, one {# value} other {# values}}, the new text gets quotes or escapes. Check that your application reads them.',
   lacksAcls:

@@ -31,6 +31,8 @@ export const search = {
   notes: {
     cutShort: 'The search is incomplete. Only the listed values are replaced.',
     masked: '{count, plural, one {# masked value is} other {# masked values are}} not searched or replaced.',
+    undecoded:
+      '{count, plural, one {# value is} other {# values are}} binary or in another encoding, so a match may be missing. Open one to choose its encoding.',
     binary:
       '{count, plural, one {# value is not plain text, and is} other {# values are not plain text, and are}} not replaced.',
     owned:

@@ -58,6 +58,7 @@ export const compare: Translation<typeof source> = {
     changed: '对比期间，{name} 有 {count, number} 个节点发生变更。刷新可得到准确结果。',
     noAcls: '{name} 不含 ACL，未对比 ACL。',
     unread: '{count, number} 个节点无法对比。',
+    undecoded: '{count, number} 个节点的数据是二进制或其他编码，只按字节对比。第一个是',
     masked: '{count, number} 个节点的数据已脱敏，未参与对比。对比脱敏数据需要 reveal 权限。',
     missing: '{name} 中不存在 {path}。',
     missingPath: '{path} 不存在。',

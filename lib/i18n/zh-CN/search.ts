@@ -34,6 +34,7 @@ export const search: Translation<typeof source> = {
   notes: {
     cutShort: '搜索不完整，只替换已列出的节点。',
     masked: '{count, number} 个节点的数据已脱敏，不参与搜索和替换。',
+    undecoded: '{count, number} 个节点的数据是二进制或其他编码，搜索可能有遗漏。打开节点即可选择编码。',
     binary: '{count, number} 个节点的数据不是纯文本，不参与替换。',
     owned: '{count, number} 个临时节点或系统节点不会修改。',
     unreadable: '{count, plural, other {#}} 个节点无法读取。',

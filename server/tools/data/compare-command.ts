@@ -3,6 +3,7 @@ import { comparisonDefaults } from '@/lib/api/comparison-defaults';
 import type { AclOptions } from '@/lib/api/job-requests';
 import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
+import type { Encoding } from '@/lib/base/encodings';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { AuthParser, CommandShell } from './backup-commands';
 import type { Credential } from './cluster-client';
@@ -31,6 +32,7 @@ interface CompareGiven extends TextWriting, Pick<AclOptions, 'newAcl'> {
   /** Undefined without --acls and --no-acls. */
   readonly acls?: boolean;
   readonly layout?: boolean;
+  readonly valueEncoding?: readonly Encoding[];
 }
 
 const collect = (text: string, before: readonly string[]): string[] => [...before, text];

@@ -27,6 +27,7 @@ import { openClusterClient, paceDefault, type ClusterClientHandle, type Credenti
 import type { SideContent } from './compare-contents';
 import { LiveNewAcls } from './live-new-acls';
 import type { LineOutput } from '@/lib/command/output';
+import { encodingName } from '@/lib/base/encodings';
 import { counted } from './progress';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
@@ -55,8 +56,10 @@ const reasons = {
   ignoredFields: 'it would get the ignored fields of the first side',
   unparsed: 'its value may have an ignored field, and cannot be parsed',
   substitution: 'a substitution cannot be applied to its value exactly',
-  undecodable: 'its value may contain the text of a rule, but cannot be decoded',
+  undecodable: 'its value may contain the text of a rule, but cannot be decoded; see --value-encoding',
   encoding: 'the encoding of its value lacks a character of the new text',
+  otherEncoding: 'one of its values is text, and the other is not valid in that encoding; see --value-encoding',
+  packedText: 'its value is packed, so it cannot be converted to another encoding',
 } as const;
 
 const depthOf = ({ path }: PlannedLine): number => pathDepth(path);
@@ -113,9 +116,9 @@ export class ComparePlan {
     const current = right === null || versions === undefined ? null : { ...right, versions };
     const synced = parts.filter((part) => part !== 'acl' || includeAcls);
     this.keptAcls += parts.length - synced.length;
-    const { lines, stays, substitutions = [], misread } = planZnodeSync(left, current, synced, rules);
-    if (stays !== null)
-      this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${reasons[stays]}.`);
+    const { lines, stays, lack, substitutions = [], misread } = planZnodeSync(left, current, synced, rules);
+    const why = lack ? `${encodingName(lack.encoding)} has no ${lack.character}` : stays && reasons[stays];
+    if (why !== null) this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${why}.`);
     if (misread !== undefined) this.warn(misreadWarning(path, misread));
     this.lines.push(...lines);
     for (const { op, acl } of lines)

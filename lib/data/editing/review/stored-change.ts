@@ -5,11 +5,12 @@ import { readValue } from '@/lib/data/values/read';
 import type { UnpackZstd } from '@/lib/data/values/zstd';
 import { checkSyntax, type LocatedProblem } from '../syntax/check';
 import { intendedShape, syntaxFor } from '@/lib/data/formats/shape';
-import { encodingName } from '@/lib/base/encodings';
+import type { Encoding } from '@/lib/base/encodings';
 import { summarize, type SignedSummary } from './summary';
 
 export interface StoredChange {
   readonly path: string;
+  readonly encoding: Encoding;
   /** Null is a znode without data, and undefined is no znode. */
   readonly before: Uint8Array | null | undefined;
   readonly after: Uint8Array | null;
@@ -17,9 +18,9 @@ export interface StoredChange {
 
 const unpackedBytesMax = 1_048_576;
 
-const readBoth = ({ path, before, after }: StoredChange, zstd: UnpackZstd) =>
+const readBoth = ({ path, encoding, before, after }: StoredChange, zstd: UnpackZstd) =>
   Promise.all(
-    [before, after].map(async (data) => data && readValue(data, { path, bytesMax: unpackedBytesMax, zstd })),
+    [before, after].map(async (data) => data && readValue(data, { path, encoding, bytesMax: unpackedBytesMax, zstd })),
   );
 
 type ReadValue = Awaited<ReturnType<typeof readBoth>>[number];
@@ -27,16 +28,6 @@ type ReadValue = Awaited<ReturnType<typeof readBoth>>[number];
 /** The text of a binary format is only a rendering. */
 const textOf = (value: ReadValue): string | null =>
   value?.form && isEncoding(value.form) ? value.text : null;
-
-/** A program that expects the old encoding would misread the new value. ASCII fits any encoding. */
-function recodingOf(...values: ReadValue[]): { before: string; after: string } | null {
-  const [before, after] = values.map((value) =>
-    value?.form && isEncoding(value.form) && /\P{ASCII}/u.test(value.text ?? '')
-      ? encodingName(value.form)
-      : null,
-  );
-  return before && after && before !== after ? { before, after } : null;
-}
 
 /**
  * The old value decides the dialect.
@@ -61,23 +52,18 @@ export async function brokenFormat(change: StoredChange, zstd: UnpackZstd): Prom
 
 /** Summarizes and checks a value that is written without the editor. */
 export async function reviewStored(
-  { path, before, after }: StoredChange,
+  change: StoredChange,
   zstd: UnpackZstd,
 ): Promise<{ value: SignedSummary; problem: LocatedProblem | null }> {
-  const [old, now] = await readBoth({ path, before, after }, zstd);
+  const { path, encoding, before, after } = change;
+  const [old, now] = await readBoth(change, zstd);
   const from = old?.text ?? null;
   const to = now?.text ?? null;
   const isText = to !== null && textOf(now) !== null;
   const problem = isText ? await checkSyntax(syntaxOf(path, from, to), to) : null;
-  const recoding = recodingOf(old, now);
-  if (from !== null && to !== null && (from !== to || recoding !== null)) {
-    const value = await summarize(from, to);
-    if (recoding === null) return { value, problem };
-    const signature = `${recoding.before} ${recoding.after} ${value.signature}`;
-    return { value: { ...value, changes: [recoding, ...value.changes], signature }, problem };
-  }
+  if (from !== null && to !== null && from !== to) return { value: await summarize(from, to), problem };
   if (before === undefined && to !== null)
     return { value: { changes: [excerpts(undefined, to)], more: 0, isPartial: false }, problem };
-  const { more = 0, moreInText = 0, ...change } = valuePreview(before, after);
-  return { value: { changes: [change], more: more + moreInText, isPartial: more + moreInText > 0 }, problem };
+  const { more = 0, moreInText = 0, ...first } = valuePreview(before, after, encoding);
+  return { value: { changes: [first], more: more + moreInText, isPartial: more + moreInText > 0 }, problem };
 }

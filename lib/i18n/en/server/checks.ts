@@ -27,7 +27,7 @@ export const checks = {
     tooWide: 'its list of children is too large for the members to return',
     byteLimit: 'the check needs more than {max} MiB of values',
     parserLimit: 'parsing its value takes too much time or memory',
-    notText: 'its value is not text',
+    notText: 'its value is not text in the encoding of its path',
     masked: 'its value is masked',
     acl: 'its ACL denies the console access',
     disconnected: 'the console is not connected',

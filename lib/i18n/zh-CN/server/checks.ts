@@ -28,7 +28,7 @@ export const checks: Translation<typeof source> = {
     tooWide: '子节点列表过大，服务器无法返回',
     byteLimit: '这项检查需要读取的数据超过 {max} MiB',
     parserLimit: '解析数据耗时过长或占用内存过多',
-    notText: '数据不是文本',
+    notText: '数据不是文本，或不符合所在路径的编码',
     masked: '数据已脱敏',
     acl: 'ACL 不允许控制台访问',
     disconnected: '控制台未连接',

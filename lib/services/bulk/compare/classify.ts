@@ -1,12 +1,13 @@
 import 'server-only';
-import type { ComparisonCounts, ComparisonRules, UnmatchedRule } from '@/lib/api/comparisons';
+import type { ComparisonCounts, ComparisonRules, ComparisonView, UnmatchedRule } from '@/lib/api/comparisons';
 import { PairScope, type SideName, type SideReach } from '@/lib/data/compare/pair-scope';
 import { equal, verdictOf, withRelation, type Verdict } from '@/lib/data/compare/pair-verdict';
 import { RuleUsage, type ReadExtent, type RuleProbe } from '@/lib/data/compare/rule-usage';
-import { compareRules } from '@/lib/data/compare/rules';
+import { compareRules, type CompareRules, type RuleOptions } from '@/lib/data/compare/rules';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import type { ValueRelation } from '@/lib/data/compare/value-relation';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { isPlainlyUndecoded } from '@/lib/data/values/undecoded';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { FoundList, Positions } from './found-list';
 import type { ComparisonStore } from './pairs';
@@ -16,7 +17,7 @@ const waitingRowsMax = 2_000;
 const waitingBytesMax = 2 * 1_048_576;
 
 export interface ClassifyOptions {
-  readonly rules: ComparisonRules;
+  readonly rules: ComparisonRules & RuleOptions;
   readonly cancelled: () => boolean;
   readonly sides: Readonly<Record<SideName, SideReach>>;
   readonly extent: ReadExtent;
@@ -36,12 +37,29 @@ export class Tally {
     acls: 0,
     layout: 0,
     hiddenAcls: 0,
+    undecoded: 0,
   };
   /** The parts of these counts that only masked values decide. */
   readonly ofMasked = { different: 0, equal: 0, layout: 0 };
   /** The znodes of both sides that were looked at. */
   compared = 0;
   unmatchedRules: UnmatchedRule[] = [];
+  firstUndecoded: ComparisonView['firstUndecoded'];
+
+  /** Counts a pair with a value that is compared, and would be synced, only as bytes. */
+  noteUndecoded(pair: Pair, { is, in: parts, values }: Verdict, rules: CompareRules): void {
+    if (is !== 'left' && values === undefined && !parts.includes('value')) return;
+    // The count would say something about a masked value.
+    if (pair.left?.isMasked || pair.right?.isMasked) return;
+    const encodings = rules.encodingsAt(pair.path);
+    const side = (['left', 'right'] as const).find((name) => {
+      const node = pair[name];
+      return node !== null && node.dataLength > 0 && isPlainlyUndecoded(node.data!, encodings[name]);
+    });
+    if (side === undefined) return;
+    this.counts.undecoded += 1;
+    this.firstUndecoded ??= { side, path: pair.path };
+  }
 
   /** The counts that a user without `reveal` would get. */
   get withoutMasked(): ComparisonCounts {
@@ -165,7 +183,10 @@ export async function classifyPairs(
       tally.compared += pair.left !== null && pair.right !== null ? 2 : 1;
       verdicts.probe(pair);
       const counted = scope.next(pair);
-      if (counted !== null) verdicts.add(pair, verdictOf(counted, compiled, rules.includeAcls, tally.counts));
+      if (counted === null) continue;
+      const verdict = verdictOf(counted, compiled, rules.includeAcls, tally.counts);
+      tally.noteUndecoded(pair, verdict, compiled);
+      verdicts.add(pair, verdict);
     }
     if (verdicts.isFull || !verdicts.needsParser) await verdicts.flush();
     await slice.yieldIfDue();

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { SideName } from '@/lib/data/compare/pair-scope';
+import type { RuleOptions } from '@/lib/data/compare/rules';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { absolutePath } from '@/lib/protocol/path';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
@@ -13,6 +14,7 @@ import { speedOf, type WorkProgress } from '@/lib/services/core/running/speed';
 import { openTree } from '@/lib/services/core/trees/source';
 import { diskFull } from '../transfer/uploads';
 import { classifyPairs, Tally, type ClassifyOptions } from './classify';
+import { declaredSidesOf } from './encodings';
 import type { ComparisonStore } from './pairs';
 import { isOneTreeAtTwoTimes, rootOf, SideWriter, type Side, type Sides, type SideState } from './side';
 import { requireOneRoot } from './sides';
@@ -59,6 +61,7 @@ export class Comparison extends Run {
       rules,
       counts: result?.counts ?? null,
       unmatchedRules: result?.unmatchedRules ?? [],
+      firstUndecoded: result?.firstUndecoded,
       partial: tally && { counts: { ...tally.counts }, compared: tally.compared },
       error,
       ...originOf([sides.left.state, sides.right.state]),
@@ -80,6 +83,11 @@ export class Comparison extends Run {
         state.source === 'members' ? (cluster?.id ?? []) : [],
       ),
     };
+  }
+
+  /** With the encodings as they are declared now, so that a sync never writes one that was corrected since. */
+  get valueRules(): ComparisonRules & RuleOptions {
+    return { ...this.rules, sides: declaredSidesOf(this.sides) };
   }
 
   side(name: SideName): Side {
@@ -231,7 +239,7 @@ export class Comparison extends Run {
       // Other rules disclose other facts about a masked value, so each set of rules is logged.
       for (const { cluster, path } of this.maskedRoots)
         recordAuditEvent({ act: 'reveal', cluster, paths: [path], details: { comparison: this.id } });
-      await classifyPairs(this.pairs, tally, { ...this.reach, rules: own, cancelled }).catch(
+      await classifyPairs(this.pairs, tally, { ...this.reach, rules: this.valueRules, cancelled }).catch(
         (error: unknown) => {
           throw readableErrorOf(error);
         },

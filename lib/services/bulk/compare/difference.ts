@@ -13,6 +13,8 @@ import { valueBytesEager } from '@/lib/api/znodes';
 import { hasValues } from '@/lib/data/compare/contents';
 import { previewOfFields, previewOfValues } from '@/lib/data/compare/preview';
 import type { ZnodeSyncPlan } from '@/lib/data/compare/plan';
+import type { RuleOptions } from '@/lib/data/compare/rules';
+import { pairEncodingsOf } from '@/lib/data/compare/side-encodings';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { imageOf } from '@/lib/services/core/journal/image';
@@ -55,7 +57,7 @@ function previewedValues(found: FoundList, row: DifferenceRow) {
 
 async function withPreviews(
   found: FoundList,
-  rules: ComparisonRules,
+  rules: ComparisonRules & RuleOptions,
   rows: readonly DifferenceRow[],
 ): Promise<DifferenceRow[]> {
   const loaded = rows.map((row) => ({ row, values: previewedValues(found, row) }));
@@ -70,10 +72,13 @@ async function withPreviews(
   const planned = parseEach('sync', rules, plain, ({ row, values }) =>
     values?.left && rules.substitute.length > 0 ? sidesAt(found, row) : null,
   );
+  const encodingsAt = pairEncodingsOf(rules.sides);
   for await (const [{ row, values }, outcome] of planned) {
-    const left = writtenBy(outcome) ?? values?.left;
+    const written = writtenBy(outcome);
+    const left = written ?? values?.left;
+    const { left: from, right: to } = encodingsAt(row.path);
     if (values !== null && (left?.byteLength ?? 0) <= previewedBytesMax)
-      previews.set(row, previewOfValues(left, values.right));
+      previews.set(row, previewOfValues(left, values.right, { left: written ? to : from, right: to }));
   }
   return rows.map((row) => {
     const preview = previews.get(row);
@@ -86,12 +91,12 @@ export async function listDifferences(
   id: string,
   query: DifferencesQuery,
 ): Promise<DifferencesResponse> {
-  const { pairs, view } = readyComparison(cluster, id, query.partial === '1');
-  const { found } = pairs;
+  const run = readyComparison(cluster, id, query.partial === '1');
+  const { found } = run.pairs;
   const page = await found.page({ ...query, limit: query.limit + 1 });
   const rows = page.slice(0, query.limit);
   return {
-    differences: query.preview === '1' ? await withPreviews(found, view.rules, rows) : rows,
+    differences: query.preview === '1' ? await withPreviews(found, run.valueRules, rows) : rows,
     more: page.length > query.limit,
     ...(query.fold === '1' &&
       !query.text &&
@@ -124,6 +129,8 @@ export async function readDifference(
   if (difference === null)
     throw new ApiError('NO_NODE', `${path} is not in the lists of this comparison.`, { path });
   const { left, right } = run.pairs.found.pair(difference);
+  const rules = run.valueRules;
+  const encodings = pairEncodingsOf(rules.sides)(path);
   // Fields and suggested rules quote the values, and the visible side would show what the masked one is not.
   if (difference.isMasked)
     return {
@@ -131,6 +138,7 @@ export async function readDifference(
       left: maskedImageFor(left),
       right: maskedImageFor(right),
       synced: null,
+      encodings,
       places: null,
     };
   const one = left?.content();
@@ -139,8 +147,8 @@ export async function readDifference(
   const fields =
     one === undefined || other === undefined || !hasValues(one, other) || !difference.in.includes('value')
       ? null
-      : await parseOne('fieldDifferences', run.view.rules, { path, left: one.data, right: other.data });
-  const { rules, right: target } = run.view;
+      : await parseOne('fieldDifferences', rules, { path, left: one.data, right: other.data });
+  const { right: target } = run.view;
   const isLive = target.side.kind === 'tree' && target.side.at === undefined;
   const isRewritten =
     isLive &&
@@ -154,6 +162,7 @@ export async function readDifference(
     difference,
     ...images,
     synced: written ? imageFor(left, written) : null,
+    encodings,
     // Without fields, the page shows both values as they are.
     places: fields !== null && 'value' in fields ? fields.value : null,
   };

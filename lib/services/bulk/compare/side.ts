@@ -23,6 +23,8 @@ export interface Side {
   readonly seesBelow: (path: string) => boolean;
   /** False outside the saved paths of a file. Valid after reading. */
   readonly covers: (path: string) => boolean;
+  /** Whether it is a file of settings, whose values are UTF-8 wherever they came from. Valid after reading. */
+  readonly holdsText?: () => boolean;
   readonly read: (into: SideWriter) => Promise<void>;
   /** Reads one subtree at two points in time. The values of unchanged znodes are equal, so they are not read. */
   readonly readWith?: (other: Side, into: SideWriter, otherInto: SideWriter) => Promise<void>;

@@ -31,7 +31,7 @@ const input = z.object({
     .max(valueBytesEager)
     .optional()
     .describe(
-      'The whole new value; it is stored as plain UTF-8. With "set", leave a hidden secret as "…" to keep it',
+      'The whole new value; it is stored as plain text, in the encoding of its path. With "set", leave a hidden secret as "…" to keep it',
     ),
   acl: z
     .array(aclEntry)
@@ -64,7 +64,7 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
   const dataOver = async (current: string | null): Promise<string | null> =>
     value === undefined
       ? null
-      : Buffer.from(await withKeptSecrets(cluster, path, value, current)).toString('base64');
+      : (await withKeptSecrets(cluster, path, value, current)).toString('base64');
   if (action === 'delete') return { kind: 'deleteTree', paths: [path], czxid: proposal.czxid };
   if (action === 'create')
     return { kind: 'change', change: { op: 'create', path, data: await dataOver(null), acl } };

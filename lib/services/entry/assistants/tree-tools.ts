@@ -86,14 +86,14 @@ const read = clusterTool(
     const facts = { path, stat, acl: node.acl?.map(withoutDigest) ?? null };
     if (omitted !== null) return { data: { ...facts, value: { omitted } }, next: omissions[omitted] };
     if (data === null) return { data: { ...facts, value: null } };
-    const { text, readAs, hasHiddenSecrets } = await shownValue(cluster, path, data);
+    const { text, readAs, hasHiddenSecrets, advice } = await shownValue(cluster, path, data);
     const end = offset + length;
     return {
       data: {
         ...facts,
         value: { readAs, characters: text.length, hasHiddenSecrets, untrustedText: text.slice(offset, end) },
       },
-      next: end < text.length ? `The value was cut. Pass offset ${end} for more.` : undefined,
+      next: end < text.length ? `The value was cut. Pass offset ${end} for more.` : advice,
     };
   },
 );
@@ -126,6 +126,7 @@ const search = clusterTool(
       data: {
         read: view.read,
         unreadable: view.unreadable,
+        undecoded: view.undecoded > 0 ? { count: view.undecoded, path: view.skipped.undecoded[0] } : undefined,
         found: view.results.length,
         isComplete,
         source: view.source,

@@ -23,7 +23,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
-import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+import { valueFormatsOf } from '@/lib/services/tree/browse/value-formats';
 import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
 import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
 import type { TreeSource } from '@/lib/data/subtree/source';
@@ -76,7 +76,7 @@ export class ClusterTree implements CheckedTree {
   private readonly slice = new TimeSlice();
   private isLost = false;
   private readonly gate: ValueGate;
-  private schemas: ReturnType<typeof schemasByPath> | undefined;
+  private formats: ReturnType<typeof valueFormatsOf> | undefined;
 
   /** `isOther`: the cluster of `sameAs`. Its outage is a finding, but that of the check's own cluster ends the run. */
   constructor(
@@ -112,10 +112,10 @@ export class ClusterTree implements CheckedTree {
     // Otherwise, a user who can write checks could guess a secret.
     if (await this.gate.hides(path)) throw this.unreadable(path, localize('checks.why.masked'));
     this.spend(path, stat.dataLength);
-    const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
-    const message = messageAt(path);
+    const { set, formatAt } = await (this.formats ??= valueFormatsOf(this.cluster));
+    const { message, encoding } = formatAt(path);
     const keyOf = ({ mzxid, mtime, aversion }: Stat): string =>
-      [clusterCacheKey(this.cluster.id), mzxid, mtime, aversion, message, path].join(' ');
+      [clusterCacheKey(this.cluster.id), mzxid, mtime, aversion, message, encoding, path].join(' ');
     await this.slice.yieldIfDue();
     const known = valueCache().get(keyOf(stat));
     if (known !== undefined) return known;
@@ -126,11 +126,16 @@ export class ClusterTree implements CheckedTree {
     });
     if (answer === null) return null;
     const data = answer.data ?? Buffer.alloc(0);
-    const decoded = await parseOne('decode', set, { data, path, message, bytesMax: unpackedBytesMax });
+    const input = { data, path, message, encoding, bytesMax: unpackedBytesMax, hidesSecrets: true };
+    const decoded = await parseOne('decode', set, input);
     // Null data differs from empty data.
     const hash = answer.data === null ? '' : createHash('sha256').update(data).digest('base64');
-    const value: CheckedValue =
-      'value' in decoded ? { text: decoded.value.text, hash } : { text: null, hash, exceedsLimit: true };
+    let value: CheckedValue = { text: null, hash, exceedsLimit: true };
+    if ('value' in decoded) {
+      const { text, form, packings, isUndecoded, isWithheld } = decoded.value;
+      const isPlain = answer.data !== null && form === encoding && packings.length === 0;
+      value = { text: isUndecoded || isWithheld ? null : text, hash, isPlain };
+    }
     valueCache().set(keyOf(answer.stat!), value);
     return value;
   }

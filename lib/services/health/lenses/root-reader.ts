@@ -21,7 +21,7 @@ import { whyUnread } from './why-unread';
 import type { LensZnodeCache } from './znode-cache';
 
 export async function decodedText({ data, path }: Znode): Promise<string | null> {
-  const outcome = await parseOne('decode', null, { data, path, message: null });
+  const outcome = await parseOne('decode', null, { data, path, message: null, encoding: 'utf-8' });
   return 'value' in outcome ? outcome.value.text : null;
 }
 

@@ -23,7 +23,7 @@ import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { laterAcls } from '@/lib/services/core/redaction/recorded-acls';
-import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
+import { valueFormatsOf, type ValueFormats } from '@/lib/services/tree/browse/value-formats';
 import { clientOf } from '../recorder/session-clients';
 import { imageValueOf, valueTexts, type PreviewOptions } from './decoded-values';
 import { previewOf } from './previews';
@@ -49,7 +49,7 @@ export class ChangeSearch {
   private readonly bytes: Buffer | null;
   private readonly sessions = new Map<string, boolean>();
   private readonly acls = new Map<string, readonly KnownAcl[]>();
-  private schemas: Schemas | undefined;
+  private formats: ValueFormats | undefined;
   /** It is read before the search, so that a search from there on misses nothing. */
   private readonly position: number;
 
@@ -141,7 +141,7 @@ export class ChangeSearch {
    */
   async candidatesAmong(rows: readonly ChangeRow[]): Promise<ChangeRow[]> {
     if (this.bytes !== null || rows.length === 0) return [...rows];
-    const schemas = (this.schemas ??= await schemasByPath(this.cluster));
+    const formats = (this.formats ??= await valueFormatsOf(this.cluster));
     const entries = smallEntriesOf(rows.map(({ id }) => id));
     const clients = new Map<string, string | null>();
     const mayMatch = async (row: ChangeRow): Promise<boolean> => {
@@ -152,7 +152,7 @@ export class ChangeSearch {
       if (!clients.has(id)) clients.set(id, clientOf(this.cluster.id, id)?.address ?? null);
       const client = clients.get(id);
       if (this.isInRow({ ...row, session, zxid, client })) return true;
-      return this.hasWords(await valueTexts(schemas, row.path, [{ data: before }, { data: after }]));
+      return this.hasWords(await valueTexts(formats, row.path, [{ data: before }, { data: after }]));
     };
     const candidates: ChangeRow[] = [];
     const slice = new TimeSlice();
@@ -185,8 +185,9 @@ export class ChangeSearch {
       await gate.image(path, images[0], origin),
       await gate.image(path, images[1], origin),
     ] as const;
-    const texts = await valueTexts((this.schemas ??= await schemasByPath(cluster)), path, shown);
-    if (this.hidesSecrets) return this.isIn(texts) && this.isIn(texts.map((text) => hideSecrets(text, path)));
+    const { hidesSecrets } = this;
+    const texts = await valueTexts((this.formats ??= await valueFormatsOf(cluster)), path, shown, { hidesSecrets });
+    if (hidesSecrets) return this.isIn(texts) && this.isIn(texts.map((text) => hideSecrets(text, path)));
     if (this.isIn(texts)) return true;
     if (bytes !== null && shown.some((image) => imageValueOf(image)?.includes(bytes))) return true;
     // The other texts of a row are costly to make, and consist of the words of its values.

@@ -8,7 +8,9 @@ import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-previ
 import { previewWithoutSecrets } from '@/lib/data/formats/without-secrets';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
-import { schemasByPath, type Schemas } from '@/lib/services/tree/protobuf/schemas';
+import { valueFormatsOf, type ValueFormats } from '@/lib/services/tree/browse/value-formats';
+import type { Encoding } from '@/lib/base/encodings';
+import { readsAsUtf8 } from '@/lib/data/values/reads-as-utf8';
 
 /** Reads the values of changes as the editor does. Only what has passed the gate may be shown. */
 
@@ -26,9 +28,10 @@ export const imageValueOf = (image: Pick<NodeImage, 'data'> | null): Value =>
 const parsedPreviews = singleton('parsedPreviews', () => new LRUCache<string, ValuePreview>({ max: 2_000 }));
 
 /** Whether the editor would show the bytes themselves, as text or in hex. */
-function isPlain(value: Value): boolean {
+function isPlain(value: Value, encoding: Encoding): boolean {
   if (!value) return true;
-  const text = value.length > inlineBytesMax ? undefined : simpleTextOf(value);
+  const isSimple = value.length <= inlineBytesMax && readsAsUtf8(value, encoding);
+  const text = isSimple ? simpleTextOf(value, encoding) : undefined;
   return text === null || text === value.toString();
 }
 
@@ -45,14 +48,14 @@ export async function decodedPreview(
   after: Value,
   { hidesSecrets = false }: PreviewOptions = {},
 ): Promise<ValuePreview | null> {
-  const { set, messageAt } = await schemasByPath(cluster);
-  const message = messageAt(path);
-  if (message === null && isPlain(before) && isPlain(after))
+  const { set, formatAt } = await valueFormatsOf(cluster);
+  const { message, encoding } = formatAt(path);
+  if (message === null && isPlain(before, encoding) && isPlain(after, encoding))
     return hidesSecrets ? previewWithoutSecrets(before, after, path) : valuePreview(before, after);
   const parts = [before, after, message === null ? null : set].map((one) =>
     one ? hash('sha256', one) : String(one),
   );
-  const key = hash('sha256', JSON.stringify([path, message, hidesSecrets, ...parts]));
+  const key = hash('sha256', JSON.stringify([path, message, encoding, hidesSecrets, ...parts]));
   const known = parsedPreviews().get(key);
   if (known !== undefined) return known;
   const outcome = await parseOne('preview', set, {
@@ -60,6 +63,7 @@ export async function decodedPreview(
     before,
     after,
     message,
+    encoding,
     bytesMax: unpackedBytesMax,
     hidesSecrets,
   });
@@ -70,18 +74,21 @@ export async function decodedPreview(
 
 /** Returns the texts of the values that have one. */
 export async function valueTexts(
-  { set, messageAt }: Schemas,
+  { set, formatAt }: ValueFormats,
   path: string,
   images: readonly (Pick<NodeImage, 'data'> | null)[],
+  { hidesSecrets = false }: PreviewOptions = {},
 ): Promise<string[]> {
-  const message = messageAt(path);
+  const { message, encoding } = formatAt(path);
   const texts: string[] = [];
   for (const data of images.map(imageValueOf)) {
     if (!data) continue;
-    let text = message === null ? simpleTextOf(data) : undefined;
+    const isSimple = message === null && (!hidesSecrets || readsAsUtf8(data, encoding));
+    let text = isSimple ? simpleTextOf(data, encoding) : undefined;
     if (text === undefined) {
-      const outcome = await parseOne('decode', set, { path, data, message, bytesMax: unpackedBytesMax });
-      text = 'value' in outcome ? outcome.value.text : null;
+      const input = { path, data, message, encoding, bytesMax: unpackedBytesMax, hidesSecrets };
+      const outcome = await parseOne('decode', set, input);
+      text = 'value' in outcome && !outcome.value.isWithheld ? outcome.value.text : null;
     }
     if (text !== null) texts.push(text);
   }
@@ -95,6 +102,6 @@ export async function valueHas(
   images: readonly (NodeImage | null)[],
   wanted: string,
 ): Promise<boolean> {
-  const texts = await valueTexts(await schemasByPath(cluster), path, images);
+  const texts = await valueTexts(await valueFormatsOf(cluster), path, images);
   return texts.some((text) => text.toLowerCase().includes(wanted));
 }

@@ -2,7 +2,8 @@ import 'server-only';
 import type { ChangeRow, NodeImage } from '@/lib/api/changes';
 import { MergedWrites } from '@/lib/api/merged-writes';
 import type { StreamedChange, StreamedGap, StreamedValue } from '@/lib/api/saved-watches';
-import { isReadable } from '@/lib/base/readable';
+import { textIn } from '@/lib/base/decode-text';
+import type { Encoding } from '@/lib/base/encodings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
@@ -10,6 +11,7 @@ import { imageOf } from '@/lib/services/core/journal/image';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { laterAclsOf } from '@/lib/services/core/redaction/recorded-acls';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { authoredRow } from '../changes/own-rows';
 import { recordedWrites } from './matching';
 import { noteSent, sentWriteOf, type SentWrites } from './sent-writes';
@@ -44,16 +46,14 @@ async function* oldestFirst(cluster: ClusterSettings, watches: readonly ScannedW
   }
 }
 
-function valueOf(image: NodeImage, hasAcl: boolean): StreamedValue {
+function valueOf(image: NodeImage, encoding: Encoding, hasAcl: boolean): StreamedValue {
   const { data, dataOmitted, version, acl } = image;
   const facts = { version, ...(hasAcl && { acl }) };
   if (dataOmitted !== null) return { omitted: dataOmitted, ...facts };
   if (data === null) return { text: null, ...facts };
-  const bytes = Buffer.from(data, 'base64');
-  const text = bytes.toString();
-  return isReadable(text) && bytes.equals(Buffer.from(text))
-    ? { text, ...facts }
-    : { base64: data, ...facts };
+  const text = textIn(Buffer.from(data, 'base64'), encoding);
+  if (text === null) return { base64: data, ...facts };
+  return { text, ...(encoding !== 'utf-8' && { encoding }), ...facts };
 }
 
 export const authorOf = ({ name, recorded, client, address }: ChangeRow): string | null =>
@@ -69,6 +69,7 @@ export async function* streamEvents(
   for await (const changes of oldestFirst(cluster, watches, range)) {
     noteSent(cluster, changes.flatMap(sentWriteOf));
     const gate = new ValueGate(cluster);
+    const encodingAt = encodingsOf(cluster);
     const paths = changes.flatMap(({ kind, path }) =>
       kind === 'gap' ? [] : (belowChroot(cluster, path) ?? []),
     );
@@ -102,7 +103,7 @@ export async function* streamEvents(
         const image = images[side];
         const shown = image && (await gate.image(path, imageOf(image), { isRecorded: true, acls }));
         return shown
-          ? valueOf(shown, kind === 'acl')
+          ? valueOf(shown, encodingAt(path), kind === 'acl')
           : { omitted: 'unknown', version: change[side]?.stat.version ?? null };
       };
       const values = { old: await sideOf('before'), new: await sideOf('after') };

@@ -85,7 +85,7 @@ export async function protobufAt(cluster: ClusterSettings, path: string): Promis
   return { message, revision, fault: isKnown ? null : `${reasons.join('. ')}.` };
 }
 
-export interface Schemas {
+interface Schemas {
   /** The descriptors; null if no path has a message. */
   readonly set: Uint8Array | null;
   readonly messageAt: (path: string) => string | null;

@@ -6,6 +6,7 @@ import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
+import type { ValueFormats } from '../browse/value-formats';
 
 /** Matches walked znodes. The console's own process only looks for plain text in plain values. */
 
@@ -32,13 +33,11 @@ export class BatchMatcher {
   private readonly matcher: Matcher;
   private readonly shared: { readonly wanted: SearchCriteria; readonly set: Uint8Array | null };
   private readonly isText: boolean;
+  private readonly formatAt: ValueFormats['formatAt'];
   private bytes = 0;
 
-  constructor(
-    wanted: SearchCriteria,
-    set: Uint8Array | null,
-    private readonly messageAt: (path: string) => string | null,
-  ) {
+  constructor(wanted: SearchCriteria, { set, formatAt }: Omit<ValueFormats, 'hints'>) {
+    this.formatAt = formatAt;
     this.matcher = new Matcher(wanted);
     this.shared = { wanted, set };
     this.isText = (wanted.syntax ?? 'text') === 'text';
@@ -51,13 +50,14 @@ export class BatchMatcher {
     const plain: WalkedZnode[] = [];
     for (const node of nodes) {
       const { path, data } = node;
-      if (data !== null && this.messageAt(path) !== null) encoded.push(node);
+      const { message, encoding } = this.formatAt(path);
+      if (data !== null && message !== null) encoded.push(node);
       else if (this.isText) {
-        const match = this.matcher.simple(path, data);
+        const match = this.matcher.simple(path, data, encoding);
         if (match === undefined) encoded.push(node);
         else if (match !== null && previews && match.excerpt !== null) plain.push(node);
         else if (match !== null) yield { node, match };
-      } else (data !== null && simpleTextOf(data) === undefined ? encoded : plain).push(node);
+      } else (data !== null && simpleTextOf(data, encoding) === undefined ? encoded : plain).push(node);
       this.bytes += data?.length ?? 0;
       if (this.bytes < sliceBytes) continue;
       this.bytes = 0;
@@ -69,16 +69,16 @@ export class BatchMatcher {
   }
 
   private async *byText(nodes: readonly WalkedZnode[]): AsyncGenerator<MatchedZnode> {
-    const inputOf = ({ path, data }: WalkedZnode) => ({ path, data: data!, message: this.messageAt(path) });
+    const inputOf = ({ path, data }: WalkedZnode) => ({ path, data: data!, ...this.formatAt(path) });
     for await (const [node, outcome] of parseEach('search', this.shared, nodes, inputOf)) {
       if (outcome !== null && 'value' in outcome) yield { node, match: outcome.value };
-      else yield { node, match: this.matcher.simple(node.path, null) ?? null, isUnparsed: true };
+      else yield { node, match: this.matcher.simple(node.path, null, 'utf-8') ?? null, isUnparsed: true };
     }
   }
 
   private async *byPattern(groups: readonly (readonly WalkedZnode[])[]): AsyncGenerator<MatchedZnode> {
     const inputOf = (group: readonly WalkedZnode[]) =>
-      group.map(({ path, data }) => ({ path, data, message: data === null ? null : this.messageAt(path) }));
+      group.map(({ path, data }) => ({ path, data, ...this.formatAt(path) }));
     for await (const [group, outcome] of parseEach('searchPattern', this.shared, groups, inputOf)) {
       if (outcome !== null && 'value' in outcome) {
         yield* group.map((node, index) => ({ node, match: outcome.value[index] ?? null }));

@@ -18,7 +18,7 @@ import { maskedPathHints, ValueGate } from '@/lib/services/core/redaction/gate';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { openTree } from '@/lib/services/core/trees/source';
-import { schemasByPath } from '../protobuf/schemas';
+import { valueFormatsOf } from '../browse/value-formats';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import type { Match, SearchCriteria } from '@/lib/data/parser-process/match';
@@ -51,7 +51,8 @@ class Search extends Run {
   private read = 0;
   private unreadable = 0;
   private masked = 0;
-  private readonly skipped: SearchView['skipped'] = { masked: [], unreadable: [] };
+  private undecoded = 0;
+  private readonly skipped: SearchView['skipped'] = { masked: [], unreadable: [], undecoded: [] };
   private readonly namedParents = new Set<string>();
   private previews = 0;
   private limited = false;
@@ -78,6 +79,7 @@ class Search extends Run {
       read,
       unreadable,
       masked,
+      undecoded: this.undecoded,
       skipped: structuredClone(this.skipped),
       expected,
       full,
@@ -130,7 +132,7 @@ class Search extends Run {
   }
 
   private skip(why: keyof SearchView['skipped'], path: string, count: number): void {
-    this.unreadable += count;
+    this[why === 'undecoded' ? why : 'unreadable'] += count;
     if (why === 'masked') this.masked += 1;
     const paths = this.skipped[why];
     if (paths.length === skippedPathsMax) return;
@@ -163,8 +165,8 @@ class Search extends Run {
     { roots, visibility }: VisibleSubtrees,
     readMax: number,
   ): Promise<void> {
-    const { set, messageAt, hints } = await schemasByPath(this.cluster);
-    const matcher = new BatchMatcher(wanted, set, messageAt);
+    const { hints, ...formats } = await valueFormatsOf(this.cluster);
+    const matcher = new BatchMatcher(wanted, formats);
     const { text, matchCase, places } = wanted;
     const data = places.includes('value');
     // Masked values must be counted the same whether or not they match, and messages are decoded by their path.
@@ -200,6 +202,7 @@ class Search extends Run {
       for await (const { node, match, isUnparsed } of matcher.matchesOf(nodes)) {
         if ((isUnparsed ?? match?.isUnparsed) === true && node.readable)
           this.skip('unreadable', node.path, 1);
+        if (match?.isUndecoded === true) this.skip('undecoded', node.path, 1);
         this.add(node, match);
         if (this.isStopRequested || this.full) break;
       }

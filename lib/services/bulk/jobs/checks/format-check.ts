@@ -1,11 +1,14 @@
 import 'server-only';
 import { jobListedMax } from '@/lib/api/jobs';
+import type { Encoding } from '@/lib/base/encodings';
 import { isJson } from '@/lib/data/formats/json-text';
 import { readJson } from '@/lib/data/formats/read/json';
 import { readProperties } from '@/lib/data/formats/read/properties';
 import { intendedShape, type Shape } from '@/lib/data/formats/shape';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
+import type { EncodingAt } from '@/lib/data/values/encodings';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import type { NewItem } from '../items/item';
@@ -21,6 +24,7 @@ const checkedCharsMax = 65_536;
 
 interface Written {
   readonly path: string;
+  readonly encoding: Encoding;
   /** Null for a new znode, and undefined until it is read. */
   before: Buffer | null | undefined;
   readonly after: Buffer;
@@ -41,9 +45,9 @@ function isPlainlyValid(shape: Shape, text: string): boolean {
 }
 
 /** Most values are plain text, JSON or properties, and need no parser process. */
-function needsParser({ before = null, after }: Written): boolean {
-  const old = before && simpleTextOf(before);
-  const text = simpleTextOf(after);
+function needsParser({ before = null, after, encoding }: Written): boolean {
+  const old = before && simpleTextOf(before, encoding);
+  const text = simpleTextOf(after, encoding);
   if (text === null || (text === undefined && before === null)) return false;
   if (old === undefined || text === undefined) return true;
   return (
@@ -56,12 +60,14 @@ export class FormatCheck {
   private batch: Written[] = [];
   private bytes = 0;
   private readonly gate: ValueGate;
+  readonly encodingAt: EncodingAt;
 
   constructor(
     private readonly checks: ItemChecks,
     private readonly facts: { -readonly [Key in 'brokenFormats' | 'uncheckedValues']?: JobFacts[Key] },
   ) {
     this.gate = new ValueGate(checks.cluster);
+    this.encodingAt = encodingsOf(checks.cluster);
     facts.uncheckedValues ??= 0;
   }
 
@@ -69,6 +75,7 @@ export class FormatCheck {
     if (!data) return;
     const written = {
       path,
+      encoding: this.encodingAt(path),
       before:
         op === 'create' ? null : oldData && Buffer.from(oldData.buffer, oldData.byteOffset, oldData.length),
       after: data,

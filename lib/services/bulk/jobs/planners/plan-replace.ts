@@ -10,7 +10,7 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { isRecreated } from '@/lib/services/core/journal/recreated';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
+import { valueFormatsOf } from '@/lib/services/tree/browse/value-formats';
 import { requireValidPattern } from '@/lib/services/tree/search/batch-matcher';
 import { zxidsOf, type PlanBuilder } from '../planning/plan';
 import type { Planner } from '../planning/planner';
@@ -58,12 +58,12 @@ async function planReplace(
 ): Promise<void> {
   const { znodes, ...wanted } = request;
   plan.facts.expected = znodes.length;
-  const { set, messageAt } = await schemasByPath(cluster);
+  const { set, formatAt } = await valueFormatsOf(cluster);
   const { bytes: requestBytes } = await requestLimit(cluster);
   const inputOf = ({ path, data }: PreviewedZnode) => ({
     path,
     data,
-    message: messageAt(path),
+    ...formatAt(path),
     bytesMax: requestBytes - overheadBytes - Buffer.byteLength(cluster.chroot + path),
   });
   const previewed = previewedZnodes(cluster, request, plan);
@@ -71,7 +71,7 @@ async function planReplace(
     if (plan.cancelled()) return;
     const { path, stat } = node;
     if (outcome === null || !('value' in outcome)) plan.skip(path, 'parserLimit');
-    else if ('skipped' in outcome.value) plan.skip(path, outcome.value.skipped);
+    else if ('skipped' in outcome.value) plan.skip(path, outcome.value.skipped, outcome.value.lack);
     else if (node.data.equals(outcome.value.data)) plan.facts.unchanged += 1;
     else {
       const { data, misread, isEscaped } = outcome.value;

@@ -5,7 +5,8 @@ import type { JobRequestOf } from '@/lib/api/jobs';
 import { unknownAcl } from '@/lib/data/acls/new-acls';
 import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
-import { compareRules } from '@/lib/data/compare/rules';
+import { compareRules, type RuleOptions } from '@/lib/data/compare/rules';
+import { hasDeclarations } from '@/lib/data/compare/side-encodings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { absolutePath } from '@/lib/protocol/path';
 import type { Comparison } from '../../compare/comparison';
@@ -76,11 +77,10 @@ function restoresItself({ view: { left, right } }: Comparison): boolean {
   return absolutePath(file?.root ?? '/', from.path) === right.side.path;
 }
 
-const noRules = compareRules([], []);
-
-/** Plans the sync of each row. Values are only parsed if there are rules. */
-async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
-  const hasRules = rules.ignore.length + rules.substitute.length > 0;
+/** Plans the sync of each row. Values are only parsed if there are rules or declared encodings. */
+async function* planRows(found: FoundList, rules: ComparisonRules & RuleOptions, rows: readonly DifferenceRow[]) {
+  const hasRules = rules.ignore.length + rules.substitute.length > 0 || hasDeclarations(rules.sides);
+  const noRules = compareRules([], [], rules);
   for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
     hasRules ? sidesAt(found, one) : null,
   )) {
@@ -132,12 +132,13 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const { certainty } = run.side('left').state;
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
   const wanted = new SelectedDifferences(request, run.pairs.found);
+  const isRestore = restoresItself(run);
   const rules = {
-    ...run.view.rules,
+    ...run.valueRules,
+    isRestore,
     keyValueFormat: request.keyValueFormat ?? run.view.rules.keyValueFormat,
     skipDoubtful: request.skipDoubtful,
   };
-  const isRestore = restoresItself(run);
   plan.access = new AccessCheck({
     ...request,
     includeAcls: rules.includeAcls && request.keepAcls !== true,
@@ -180,7 +181,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
           continue;
         }
         const skipReason = syncPlan === null ? 'parserLimit' : syncPlan.stays;
-        if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
+        if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason, row.isMasked ? undefined : syncPlan?.lack);
         if (syncPlan === null) continue;
         const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(

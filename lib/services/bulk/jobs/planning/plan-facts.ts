@@ -1,6 +1,8 @@
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
 import type { IrreversibleReason, PlanSkipReason } from '@/lib/api/job-reasons';
 import { jobListedMax } from '@/lib/api/jobs';
+import type { Encoding } from '@/lib/base/encodings';
+import type { Lack } from '@/lib/data/values/encode-text';
 import { isWithin } from '@/lib/protocol/path';
 import { limitsName, quotaRoot } from '@/lib/protocol/quota';
 import { formatSessionId } from '@/lib/protocol/session-id';
@@ -63,10 +65,10 @@ export class PlanFacts {
     list(this.facts.ephemerals, { path, owner: formatSessionId(owner) });
   }
 
-  skip(path: string, why: PlanSkipReason): void {
+  skip(path: string, why: PlanSkipReason, lack?: Lack): void {
     const { facts } = this;
     facts.leftCount += 1;
-    list(facts.left, { path, why });
+    list(facts.left, { path, why, ...(lack && { lack }) });
     // A cleanup by age is meant to keep every child that may be in use.
     if (!intendedSkips.has(why) && facts.cleanup === undefined) facts.omittedCount = facts.omittedCount! + 1;
   }
@@ -102,6 +104,13 @@ export class PlanFacts {
   protected noteLosses(paths: readonly string[], why: IrreversibleReason, count = paths.length): void {
     this.facts.lostCount += count;
     for (const path of paths) list(this.facts.lost, { path, why });
+  }
+
+  protected noteEncoding(path: string, encoding: Encoding): void {
+    if (encoding === 'utf-8') return;
+    const total = (this.facts.encodings ??= { count: 0, listed: [] });
+    total.count += 1;
+    list(total.listed, { path, encoding });
   }
 
   noteQuotaLeft(path: string): void {

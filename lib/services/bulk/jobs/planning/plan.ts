@@ -18,6 +18,7 @@ import { undoBytesMax } from '@/lib/services/core/disk/allowances';
 import { aclHash } from '@/lib/services/core/journal/image';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { someMemberLacks } from '@/lib/services/tree/edit/create-modes';
+import type { Lack } from '@/lib/data/values/encode-text';
 import { AccessCheck } from '../checks/access-check';
 import { FormatCheck } from '../checks/format-check';
 import { expiringKindOf, ItemChecks } from '../checks/item-checks';
@@ -163,9 +164,9 @@ export class PlanBuilder extends PlanFacts {
     this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
   }
 
-  override skip(path: string, why: PlanSkipReason): void {
+  override skip(path: string, why: PlanSkipReason, lack?: Lack): void {
     this.skipped.set(path, true);
-    super.skip(path, why);
+    super.skip(path, why, lack);
   }
 
   private async put(given: NewItem, seen: SeenZnode | undefined, order: Order): Promise<Planned | null> {
@@ -207,7 +208,11 @@ export class PlanBuilder extends PlanFacts {
     this.writer.add({ seq, cluster, op, path, args: item.args, data: item.data ?? null });
     checks.note(item, now, stage);
     this.noteItem(item, found, seq);
-    if (given.data?.length) await this.formats.get(cluster)!.note(given);
+    if (given.data?.length) {
+      const formats = this.formats.get(cluster)!;
+      this.noteEncoding(path, formats.encodingAt(path));
+      await formats.note(given);
+    }
     this.quotas.grow(item, bytes, stage);
     if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.facts.undo = this.history.add(item, bytes);

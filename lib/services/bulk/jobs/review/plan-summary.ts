@@ -6,6 +6,7 @@ import type { NodeImage } from '@/lib/api/changes';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { valuePreview } from '@/lib/data/formats/change-preview';
 import { aclOf } from '@/lib/protocol/acl';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { imageOf, partsOf } from '@/lib/services/core/journal/image';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
@@ -87,9 +88,10 @@ export async function summarizePlan(
     uncheckedValues === undefined
       ? ops.create + ops.set
       : items.filter(({ op }) => op === 'create' || op === 'set').length;
+  const encodingAt = encodingsOf(findCluster(job.cluster));
   const parsed = parseEach('review', null, imagesOf(job, items, signal), ({ item, before, after }) =>
     item.op !== 'acl' && isShown(after)
-      ? { path: item.path, before: isShown(before) ? bytesOf(before) : undefined, after: bytesOf(after) }
+      ? { path: item.path, encoding: encodingAt(item.path), before: isShown(before) ? bytesOf(before) : undefined, after: bytesOf(after) }
       : null,
   );
   for await (const [{ item, before, after }, outcome] of parsed) {
@@ -98,7 +100,7 @@ export async function summarizePlan(
     changes.push(change);
     if (op === 'acl' && before?.acl && after?.acl) change.acl = { before: before.acl, after: after.acl };
     if (op === 'delete' && isShown(before) && before.dataLength > 0) {
-      change.value = { changes: [valuePreview(bytesOf(before), undefined)], more: 0, isPartial: false };
+      change.value = { changes: [valuePreview(bytesOf(before), undefined, encodingAt(path))], more: 0, isPartial: false };
       change.fingerprint = hashOf(before.data ?? '');
     }
     if (outcome === null || !('value' in outcome)) continue;
