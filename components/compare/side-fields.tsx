@@ -2,6 +2,7 @@
 
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { EncodingChoice } from '@/components/transfer/encoding-choice';
 import { clusterOptions } from '@/components/ui/cluster-options';
 import { Field, Input } from '@/components/ui/input';
 import { ProgressBar } from '@/components/ui/progress-bar';
@@ -15,7 +16,7 @@ import { dayMs } from '@/lib/base/duration';
 import { pathError } from '@/lib/protocol/path';
 import { useBackups } from '@/lib/queries/backups';
 import { useClusters } from '@/lib/queries/clusters';
-import { useUpload } from '@/lib/queries/uploads';
+import { useUpload, useUploadText } from '@/lib/queries/uploads';
 
 export interface SideFieldsProps {
   /** The cluster of the current page. */
@@ -216,6 +217,7 @@ function UploadFields({
     onSide({ kind: 'upload', upload: view.id, name: file.name, path: '/' });
   };
   const { path = '/' } = side ?? {};
+  const { text } = useUploadText(cluster, side?.upload);
   return (
     <>
       <Field label={t('upload')} help={side?.name ?? t('uploadHelp')}>
@@ -225,6 +227,9 @@ function UploadFields({
         <ProgressBar label={t('progress')} value={uploading.sent} max={Math.max(1, uploading.file.size)} />
       )}
       {uploading !== null && uploading.error !== null && <ErrorNote error={uploading.error} />}
+      {side !== null && text && (
+        <EncodingChoice text={text} chosen={side.encoding} onChoose={(encoding) => onSide({ ...side, encoding })} />
+      )}
       {side !== null && (
         <PathField label={t('pathInFile')} path={path} onPath={(next) => onSide({ ...side, path: next })} />
       )}

@@ -1,4 +1,5 @@
 import type { ComparedSide } from '@/lib/api/comparisons';
+import { encodingNamed } from '@/lib/base/encodings';
 import { pathError } from '@/lib/protocol/path';
 
 /** Encodes a comparison side for the URL: `tree:prod:/app`, `tree:prod@1767225600000:/app`. */
@@ -16,7 +17,7 @@ function decode(text: string): string {
 export function formatComparedSide(side: ComparedSide): string {
   if (side.kind === 'tree')
     return `tree:${side.cluster}${side.at === undefined ? '' : `@${side.at}`}:${side.path}`;
-  if (side.kind === 'upload') return `upload:${side.upload}:${encode(side.name ?? '')}:${side.path}`;
+  if (side.kind === 'upload') return `upload:${side.upload}${side.encoding === undefined ? '' : `@${side.encoding}`}:${encode(side.name ?? '')}:${side.path}`;
   return `backup:${side.cluster}:${side.schedule}:${encode(side.file ?? '')}:${side.path}`;
 }
 
@@ -27,10 +28,11 @@ export function parseComparedSide(text: string): ComparedSide | null {
     const [, cluster = '', at, path = '/'] = tree;
     return { kind: 'tree', cluster, path, ...(at !== undefined && { at: Number(at) }) };
   }
-  const upload = /^upload:([^:]+):([^:]*):(\/.*)$/s.exec(text);
+  const upload = /^upload:([^:@]+)(?:@([\w-]+))?:([^:]*):(\/.*)$/s.exec(text);
   if (upload !== null) {
-    const [, id = '', name = '', path = '/'] = upload;
-    return { kind: 'upload', upload: id, path, ...(name !== '' && { name: decode(name) }) };
+    const [, id = '', label = '', name = '', path = '/'] = upload;
+    const encoding = encodingNamed(label);
+    return { kind: 'upload', upload: id, path, ...(name !== '' && { name: decode(name) }), ...(encoding && { encoding }) };
   }
   const backup = /^backup:([^:]+):([^:]+):([^:]*):(\/.*)$/s.exec(text);
   if (backup === null) return null;

@@ -1,5 +1,7 @@
 import type { Zippable } from 'fflate';
 import { isJunk, topFolderOf } from '@/lib/api/file-trees';
+import { decodeAs } from '@/lib/base/decode-text';
+import type { Encoding } from '@/lib/base/encodings';
 
 /** The server parses a single import file. Several files, a folder or a zip become one znode per file. */
 
@@ -12,7 +14,7 @@ export interface ChosenFile {
 
 export interface FileSelection {
   readonly files: readonly ChosenFile[];
-  /** The names of the files that become znodes. Null for a single file that the server parses. */
+  /** The names of the files that become znodes, to be shown with `zipName`. Null for a single file that the server parses. */
   readonly names: readonly string[] | null;
   /** The single top-level folder, if all files are in one. */
   readonly top: string | null;
@@ -51,14 +53,10 @@ export async function droppedFiles({ items, files }: DataTransfer): Promise<Chos
   return (await Promise.all(entries.map((entry) => filesOf(entry, '')))).flat();
 }
 
-/** Names are decoded as Latin-1 unless the zip has the UTF-8 flag, but many zips use UTF-8 without it. */
-function zipName(name: string): string {
-  try {
-    const bytes = Uint8Array.from(name, (character) => character.charCodeAt(0));
-    return /^[\0-\xff]*$/.test(name) ? new TextDecoder('utf-8', { fatal: true }).decode(bytes) : name;
-  } catch {
-    return name;
-  }
+/** fflate returns one character for each byte of a name that the zip does not mark as UTF-8. */
+export function zipName(name: string, encoding: Encoding): string {
+  const bytes = Uint8Array.from(name, (character) => character.charCodeAt(0));
+  return (/^[\0-\xff]*$/.test(name) ? decodeAs(bytes, encoding) : null) ?? name;
 }
 
 /** Returns null if the file is not a zip or cannot be listed here. The server then handles it. */
@@ -70,7 +68,7 @@ async function zipNames(file: File): Promise<string[] | null> {
   try {
     unzipSync(new Uint8Array(await file.arrayBuffer()), {
       filter: ({ name }) => {
-        names.push(zipName(name));
+        names.push(name);
         return false;
       },
     });

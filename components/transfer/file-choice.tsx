@@ -8,13 +8,16 @@ import { cx } from '@/components/ui/cx';
 import { Field, Input } from '@/components/ui/input';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { Switch } from '@/components/ui/switch';
+import type { Encoding } from '@/lib/base/encodings';
 import { joinPath } from '@/lib/protocol/path';
-import { droppedFiles, listedFiles, type FileSelection } from './chosen-files';
+import { droppedFiles, listedFiles, zipName, type FileSelection } from './chosen-files';
 import { useChosenFiles, type FileToSend } from './use-chosen-files';
 
 export interface FileChoiceProps {
   readonly to: string;
   readonly input: RefObject<HTMLInputElement | null>;
+  /** The encoding of the names that a zip does not mark, or null until it is chosen. */
+  readonly encoding: Encoding | null;
   /** Also called when a switch changes. The argument is null if nothing is selected. */
   readonly onChoose: (chosen: FileToSend | null) => void;
 }
@@ -25,7 +28,7 @@ function showInField(field: HTMLInputElement | null, files: FileList | null): vo
 }
 
 /** Selects files or a folder, by picker or by drop, and previews the znodes that they become. */
-export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
+export function FileChoice({ to, input, encoding, onChoose }: FileChoiceProps) {
   const t = useTranslations('transfer');
   const folder = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
@@ -78,11 +81,11 @@ export function FileChoice({ to, input, onChoose }: FileChoiceProps) {
       {chosen === null ? (
         <p className="text-xs text-ink-3">{t('drop')}</p>
       ) : (
-        <ZnodePreview to={to} chosen={chosen} keepTop={keepTop} asItIs={asItIs} />
+        encoding !== null && <ZnodePreview {...{ to, chosen, keepTop, asItIs, encoding }} />
       )}
-      {typeof chosen?.top === 'string' && (
+      {typeof chosen?.top === 'string' && encoding !== null && (
         <Switch checked={keepTop} onChange={(kept) => treat({ keepTop: kept })}>
-          {t('keepTop', { folder: chosen.top })}
+          {t('keepTop', { folder: zipName(chosen.top, encoding) })}
         </Switch>
       )}
       {chosen?.names === null && (
@@ -99,9 +102,10 @@ interface ZnodePreviewProps {
   readonly chosen: FileSelection;
   readonly keepTop: boolean;
   readonly asItIs: boolean;
+  readonly encoding: Encoding;
 }
 
-function ZnodePreview({ to, chosen, keepTop, asItIs }: ZnodePreviewProps) {
+function ZnodePreview({ to, chosen, keepTop, asItIs, encoding }: ZnodePreviewProps) {
   const t = useTranslations('transfer');
   const readable = useReadablePath();
   const names = asItIs ? chosen.files.map(({ name }) => name) : chosen.names;
@@ -111,7 +115,7 @@ function ZnodePreview({ to, chosen, keepTop, asItIs }: ZnodePreviewProps) {
   const below = chosen.top === null || keepTop ? first : first.slice(chosen.top.length + 1);
   return (
     <p className="text-xs break-words text-ink-2">
-      {t('becomes', { count: files.length, path: readable(joinPath(to, below)) })}
+      {t('becomes', { count: files.length, path: readable(joinPath(to, asItIs ? below : zipName(below, encoding))) })}
     </p>
   );
 }

@@ -8,8 +8,10 @@ import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequest } from '@/lib/api/jobs';
+import type { Encoding } from '@/lib/base/encodings';
 import { pathError } from '@/lib/protocol/path';
-import { useUpload } from '@/lib/queries/uploads';
+import { useUpload, useUploadText } from '@/lib/queries/uploads';
+import { EncodingChoice } from './encoding-choice';
 import { FileChoice } from './file-choice';
 import { PathFields, type RestorePaths } from './path-fields';
 import { requestPaths, subtreeInBackup } from './restore-paths';
@@ -36,17 +38,21 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const input = useRef<HTMLInputElement>(null);
   const { uploading, start, take } = useUpload(cluster);
   const sent = uploading?.view ?? null;
-  const root = options.asItIs ? null : (sent?.root ?? null);
+  const [encoding, setEncoding] = useState<Encoding>();
+  const read = useUploadText(cluster, options.asItIs ? undefined : sent?.id, encoding);
+  const needsEncoding = read.text?.isUtf8 === false && encoding === undefined;
+  const root = options.asItIs ? null : (read.root ?? sent?.root ?? null);
   const to = typedTo ?? defaultTarget(path, root);
   const from = typedFrom ?? root ?? '/';
   const subtree = root === null ? '/' : subtreeInBackup(root, from);
-  const invalid = subtree === null || pathError(to) !== null;
+  const invalid = subtree === null || pathError(to) !== null || read.isLoading || needsEncoding;
   const setPaths = (paths: RestorePaths): void => {
     if (root !== null) setTypedFrom(paths.from);
     setTypedTo(paths.to);
   };
   const send = async (file: File | null): Promise<void> => {
     setTypedFrom(null);
+    setEncoding(undefined);
     await start(file);
   };
   const choose = (choice: FileToSend | null): void => {
@@ -66,7 +72,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
       overwrite,
       ...(prune && { prune }),
       ...(options.keepTop && { keepTop: true }),
-      ...(options.asItIs && { asItIs: true }),
+      ...(options.asItIs ? { asItIs: true } : encoding && { encoding }),
     });
   };
   return (
@@ -87,11 +93,12 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     >
       <form id="import-tree" onSubmit={submit} className="flex flex-col gap-4">
         <div className="flex flex-col gap-2">
-          <FileChoice to={to} input={input} onChoose={choose} />
+          <FileChoice to={to} input={input} encoding={needsEncoding ? null : (encoding ?? 'utf-8')} onChoose={choose} />
           {uploading !== null && uploading.error === null && <UploadProgress uploading={uploading} />}
           {uploading !== null && uploading.error !== null && (
             <ErrorNote error={uploading.error} onRetry={() => void send(uploading.file)} />
           )}
+          {read.text && <EncodingChoice text={read.text} chosen={encoding} onChoose={setEncoding} />}
         </div>
         <PathFields root={root} paths={{ from, to }} toHelp={t('toHelp')} onChange={setPaths} />
         <div className="flex flex-col">

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
+import { fileEncoding } from './encodings';
 import { comparisonDefaults } from './comparison-defaults';
 import { encoding } from './encodings';
 import { comparisonRulesMax } from './limits';
@@ -36,6 +37,7 @@ export const comparedSide = z.discriminatedUnion('kind', [
     kind: z.literal('upload'),
     upload: z.string().min(1).max(100),
     name: z.string().max(1_000).optional(),
+    encoding: fileEncoding.optional(),
     path: pathInFile,
   }),
 ]);

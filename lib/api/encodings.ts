@@ -18,6 +18,10 @@ export const namedEncoding = z.preprocess(
   encoding,
 );
 
+export const fileEncoding = namedEncoding.describe(
+  'The encoding of a text file without a byte order mark, or of the names that a zip does not mark. The default is UTF-8',
+);
+
 export const encodingsResponse = z.object({
   paths: z
     .array(z.object({ path: z.string(), encoding, isConfigured: z.boolean() }))

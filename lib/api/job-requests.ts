@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { aclIdentity } from './acl-change';
 import { changesFilter, shownKinds } from './changes';
 import { aclEntry, base64, expectedCzxid, znodePath } from './common';
+import { fileEncoding } from './encodings';
 import { comparisonLists } from './comparisons';
 import { aclEntriesMax, cleanupDaysMax, syncPathsMax, jobRootsMax, setValuesMax } from './limits';
 import { searchPattern, searchResultsMax } from './searches';
@@ -197,6 +198,7 @@ export const jobRequest = z.discriminatedUnion('kind', [
     subtree: znodePath.optional(),
     /** The file's name, for messages. */
     name: z.string().max(1_000).optional(),
+    encoding: fileEncoding.optional(),
     /** Whether the single top-level folder of a zip also becomes a znode. */
     keepTop: z.boolean().optional().meta({ default: false }),
     /** Stores the file unparsed, as one znode with the file's name. */

@@ -6,6 +6,7 @@ import { settingState } from './quotas';
 import { clientsHead } from './reading';
 import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, epochMs, hexId, znodePath } from './common';
+import { encoding } from './encodings';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
 import { otherEncodings } from './encodings';
@@ -209,8 +210,8 @@ export const jobView = z.object({
   ephemerals: z.array(z.object({ path: z.string(), owner: hexId })),
   /** The imported file has no ACLs, so new znodes get the ACL of a protected parent, or else the open one. */
   lacksAcls: z.boolean().default(false),
-  /** The encoding in which the imported file was read, such as `GBK`, if that is a guess. Its values are written in UTF-8. */
-  guessedEncoding: z.string().optional(),
+  /** The encoding in which the imported file was read, unless it is ASCII. */
+  fileEncoding: encoding.optional(),
   /** What the imported backup lacks. */
   missing: z.array(backupPart).optional(),
   leftCount: z.int(),

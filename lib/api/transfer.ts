@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { backupPart } from './backups';
 import { epochMs, znodePath } from './common';
+import { encoding, fileEncoding } from './encodings';
 import { jobRootsMax } from './limits';
 import { workSpeed } from './speed';
 import { treeOrigin } from './tree-origin';
@@ -11,7 +12,7 @@ export const exportFormats = ['backup', 'jsonl', 'csv', 'zip', 'properties', 'ya
 export type ExportFormat = (typeof exportFormats)[number];
 export type TextFormat = Extract<ExportFormat, 'properties' | 'yaml' | 'json'>;
 
-/** `unreadable` includes masked znodes. `binary` is any value that is not UTF-8, and `noValue` is null. */
+/** `unreadable` includes masked znodes. `binary` is any value that is not text in its declared encoding, and `noValue` is null. */
 export const leftOutReasons = ['unreadable', 'ephemeral', 'binary', 'noValue'] as const;
 export type LeftOutReason = (typeof leftOutReasons)[number];
 const leftOutZnode = z.object({ path: z.string(), why: z.enum(leftOutReasons) });
@@ -74,6 +75,17 @@ export type ExportView = z.infer<typeof exportView>;
  * id in `upload`. DELETE /uploads/:id removes the file; otherwise it expires an hour after its last use.
  */
 export const uploadQuery = z.object({ at: z.coerce.number().int().nonnegative().default(0) });
+/** GET /uploads/:id helps to choose the `encoding` of an import, once the whole file is there. */
+export const readUploadQuery = z.object({
+  language: z.string().max(35).optional().describe('With a tag such as `zh-CN`, the answer has `text`'),
+  encoding: fileEncoding.optional(),
+});
+const fileReadings = z.object({
+  of: z.enum(['text', 'names']).describe('`names` for the file names in a zip'),
+  isUtf8: z.boolean().describe('If it is false, an import needs `encoding`'),
+  readings: z.array(z.object({ encoding, start: z.string() })),
+});
+export type FileReadings = z.infer<typeof fileReadings>;
 export const uploadView = z.object({
   id: z.string(),
   bytes: z.int(),
@@ -81,5 +93,6 @@ export const uploadView = z.object({
   root: z.string().nullable(),
   /** The id of the cluster that a backup or a plan was made of, if it says so. */
   cluster: z.string().optional(),
+  text: fileReadings.optional().describe('A line of the file in each possible encoding. Absent if there is no choice'),
 });
 export type UploadView = z.infer<typeof uploadView>;

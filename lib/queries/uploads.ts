@@ -1,8 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
+import { useQuery } from '@tanstack/react-query';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
-import { api } from './api';
+import type { Encoding } from '@/lib/base/encodings';
+import { api, apiQuery } from './api';
 import { pause } from './pause';
 
 /** Uploads import files of any size in parts. A part is small enough for proxies, and is retried on network errors. */
@@ -91,6 +93,21 @@ export function dropUpload(cluster: string, id: string): void {
 /** Deletes an import's upload once its plan is closed. The plan contains all of the file's data. */
 export function dropUploadOf(cluster: string, request: JobRequest): void {
   if (request.kind === 'import' && request.upload !== undefined) dropUpload(cluster, request.upload);
+}
+
+/**
+ * Reads a line of an upload in each possible encoding, and the root that it names in `encoding`. If that fails, the import
+ * or the comparison reports the cause.
+ */
+export function useUploadText(cluster: string, id: string | undefined, encoding?: Encoding) {
+  const language = useReadingLanguage();
+  const queryOf = (query: { language: string } | { encoding: Encoding | undefined }) => ({
+    ...apiQuery('GET clusters/[cluster]/uploads/[id]', { cluster, id: id ?? '', query }),
+    staleTime: Infinity,
+  });
+  const lines = useQuery({ ...queryOf({ language }), enabled: id !== undefined });
+  const head = useQuery({ ...queryOf({ encoding }), enabled: id !== undefined && encoding !== undefined });
+  return { text: lines.data?.text, root: head.data?.root, isLoading: lines.isLoading || head.isLoading };
 }
 
 export interface Uploading {

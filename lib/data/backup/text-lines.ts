@@ -1,11 +1,12 @@
 import { isAscii } from 'node:buffer';
 import { createGunzip } from 'node:zlib';
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import { BackupError } from './error';
 
-/** Streams the lines of a text file: gzipped or not, UTF-8 or UTF-16, with or without a BOM, with any line endings. */
+/** Streams the lines of a text file: gzipped or not, in UTF-8 or as its byte order mark says, with any line endings. */
 
-/** The number of bytes that are inspected to detect UTF-16. */
-const probedBytes = 1_024;
+/** Enough for a byte order mark, or the signature of gzip. */
+const probedBytes = 3;
 /** A line holds one value in base64. The largest values that members are known to accept have about 100 MB. */
 const lineCharsMax = 256 * 1_048_576;
 
@@ -16,19 +17,6 @@ export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
 export function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
-}
-
-/** Detects the encoding by the byte order mark, or else by zeros: in most UTF-16 texts every other byte is zero. */
-export function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return 'utf-16le';
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return 'utf-16be';
-  const zeros = [0, 0];
-  const probed = bytes.subarray(0, probedBytes);
-  probed.forEach((byte, index) => (zeros[index % 2]! += byte === 0 ? 1 : 0));
-  const [high, low] = zeros as [number, number];
-  if (low > probed.length / 4 && high === 0) return 'utf-16le';
-  if (high > probed.length / 4 && low === 0) return 'utf-16be';
-  return 'utf-8';
 }
 
 /** Yields the same bytes, with a first chunk that is long enough to detect the format. */
@@ -87,13 +75,13 @@ async function* texts(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> 
         yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length).toString('latin1');
         continue;
       }
-      decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
+      decoder ??= new TextDecoder(getBOMEncoding(chunk) ?? 'utf-8', { fatal: true });
       yield decoder.decode(chunk, { stream: true });
       isAfterAscii = decoder.encoding === 'utf-8' && (chunk.at(-1) ?? 0x80) < 0x80;
     }
     yield decoder?.decode() ?? '';
   } catch (error) {
-    if (error instanceof TypeError) throw new BackupError('it is neither UTF-8 nor UTF-16; save it as UTF-8');
+    if (error instanceof TypeError) throw new BackupError(`it is not ${decoder?.encoding.toUpperCase()} text; save it as UTF-8`);
     throw error;
   }
 }

@@ -4,6 +4,7 @@ import type { BackupNode } from '@/lib/data/backup/format';
 import { isBackup, openBackup, type Backup } from '@/lib/data/backup/read';
 import type { BackupScope } from '@/lib/data/backup/scope';
 import { isApiError } from '@/lib/api/errors';
+import type { DecodeOptions } from '@/lib/data/imports/decode';
 import { wholeOf } from '@/lib/data/imports/file-parts';
 import { scopeOfImport, storeHint, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
 import { parseImport } from '@/lib/data/imports/parse';
@@ -25,6 +26,8 @@ export interface FileSide {
   readonly root: string | null;
   /** Most other programs' files have no ACLs. */
   readonly hasAcls: boolean;
+  /** Whether its values are texts, held as UTF-8, and not stored bytes. Its fields in base64 keep their bytes. */
+  readonly holdsText: boolean;
   readonly parts: AsyncIterable<FilePart> | Iterable<FilePart>;
   /** What the file covers. Valid after reading all parts. */
   readonly scope: () => BackupScope;
@@ -93,9 +96,9 @@ function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
     yield { contents: nodes.slice(at, at + nodesPerPart).map(contentOf), unread: [] };
 }
 
-async function parsed(file: string, name: string): Promise<ParsedImport> {
+async function parsed(file: string, name: string, options: DecodeOptions): Promise<ParsedImport> {
   try {
-    return await parseImport(await wholeOf(file), { name });
+    return await parseImport(await wholeOf(file), { name, ...options });
   } catch (error) {
     if (!isApiError(error)) throw error;
     const { reason, line } = error.details;
@@ -105,14 +108,15 @@ async function parsed(file: string, name: string): Promise<ParsedImport> {
 }
 
 /** The extension of `name`, such as `.properties`, helps to detect the format. The caller must read the parts. */
-export async function openFileSide(file: string, name = file): Promise<FileSide> {
+export async function openFileSide(file: string, name = file, options: DecodeOptions = {}): Promise<FileSide> {
   if (await isBackup(createReadStream(file, { end: headBytes - 1 }))) {
     const backup = await openBackup(createReadStream(file));
-    return { root: backup.head.root, hasAcls: true, parts: partsOfBackup(backup), scope: backup.scope };
+    return { root: backup.head.root, hasAcls: true, holdsText: false, parts: partsOfBackup(backup), scope: backup.scope };
   }
-  const found = await parsed(file, name);
+  const found = await parsed(file, name, options);
   const hasAcls = found.nodes.some(({ acl }) => acl !== null);
-  return { root: null, hasAcls, parts: partsOf(found), scope: () => scopeOfImport(found) };
+  const holdsText = found.nodes.some(({ isText }) => isText === true);
+  return { root: null, hasAcls, holdsText, parts: partsOf(found), scope: () => scopeOfImport(found) };
 }
 
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {

@@ -1,5 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { protectCell, unprotectCell } from '@/lib/base/csv-texts';
+import type { Encoding } from '@/lib/base/encodings';
+import { exportedText } from './exported-text';
 
 /**
  * Converts values to spreadsheet cells and back. A value that is not plain text is written as `base64:…`. A value that
@@ -18,22 +19,24 @@ const controlCharacter = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
 export interface ValueCell {
   readonly value: string;
-  /** The size of this part. Null for null data, which is not the same as an empty value. */
+  /** The size of this part, for a text in UTF-8. Null for null data, which is not the same as an empty value. */
   readonly bytes: number | null;
 }
 
+export const isBase64Cell = (cell: string): boolean => cell.slice(0, prefix.length).toLowerCase() === prefix;
+
 /** Returns one cell per row. */
-export function cellsOf(data: Buffer | null): ValueCell[] {
+export function cellsOf(data: Buffer | null, encoding: Encoding): ValueCell[] {
   if (data === null) return [{ value: '', bytes: null }];
-  const text = isUtf8(data) ? data.toString('utf8') : null;
-  if (text === null || controlCharacter.test(text) || text.toLowerCase().startsWith(prefix))
-    return base64Cells(data);
+  const text = exportedText(data, encoding);
+  if (text === null || controlCharacter.test(text)) return base64Cells(data);
   const cells: ValueCell[] = [];
   for (let at = 0; at < text.length || cells.length === 0;) {
     let end = Math.min(at + partChars, text.length);
     // Do not split a surrogate pair or a CRLF.
     if (end < text.length && /[\ud800-\udbff\r]/.test(text[end - 1]!)) end -= 1;
     const part = text.slice(at, end);
+    if (isBase64Cell(part)) return base64Cells(data);
     cells.push({ value: protectCell(part), bytes: Buffer.byteLength(part) });
     at = end;
   }
@@ -74,7 +77,7 @@ export class CellError extends Error {
 
 /** `bytes` is the size that the file records, if any. It helps to distinguish a spreadsheet's changes from a person's. */
 export function valueOf(cell: string, bytes: number | null): Buffer {
-  if (cell.toLowerCase().startsWith(prefix)) {
+  if (isBase64Cell(cell)) {
     const text = cell.slice(prefix.length).trim();
     const data = Buffer.from(text, 'base64');
     if (data.toString('base64').replace(/=+$/, '') !== text.replace(/=+$/, ''))

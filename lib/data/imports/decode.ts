@@ -1,16 +1,24 @@
+import { isAscii } from 'node:buffer';
 import { gunzipSync } from 'node:zlib';
-import { encodingOf, isGzip } from '@/lib/data/backup/text-lines';
-import { isMisreadGbk } from '@/lib/data/values/encodings';
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
+import { decodeAs } from '@/lib/base/decode-text';
+import { encodingName, keepsAscii, type Encoding } from '@/lib/base/encodings';
+import { isGzip } from '@/lib/data/backup/text-lines';
 import { rejectKnownFileTypes } from './formats/other-files';
-import { unknownFormat } from './formats/unknown';
-import { importError, type FileText } from './imported';
-import { windowsText } from './windows-text';
+import { importError, storeInsteadError, type FileText } from './imported';
 
-/** Decodes a text file: gzipped or not, in Unicode or an encoding such as GBK, with or without a BOM, with any line endings. */
+/** Decodes a text file, which may be gzipped: as its byte order mark says, or else as the user says, or else as UTF-8. */
 
 const unpackedBytesMax = 64 * 1_048_576;
 
-function unpacked(file: Uint8Array): Uint8Array {
+export interface DecodeOptions {
+  /** For a text file without a byte order mark, and for the names that a zip does not mark as UTF-8. */
+  readonly encoding?: Encoding | undefined;
+  /** What errors call that option. */
+  readonly encodingOption?: string | undefined;
+}
+
+export function unpacked(file: Uint8Array): Uint8Array {
   if (!isGzip(file)) return file;
   try {
     return gunzipSync(file, { maxOutputLength: unpackedBytesMax });
@@ -22,17 +30,45 @@ function unpacked(file: Uint8Array): Uint8Array {
   }
 }
 
-export function decodeFile(file: Uint8Array, name = ''): FileText {
+/** UTF-16 without a byte order mark is often valid UTF-8, but no text begins with NUL. */
+export function fileTextIn(bytes: Uint8Array, encoding: Encoding): string | null {
+  const text = decodeAs(bytes, encoding);
+  return text === null || text.slice(0, 2).includes('\0') ? null : text;
+}
+
+/** Finds the first line that is not ASCII and passes the test. The encoding must keep ASCII. */
+export function findLine(
+  bytes: Uint8Array,
+  test: (line: Uint8Array) => boolean,
+): { readonly line: number; readonly start: number } | null {
+  let line = 1;
+  for (let start = 0, end = 0; end <= bytes.length; end += 1) {
+    if (end < bytes.length && bytes[end] !== 0x0a && bytes[end] !== 0x0d) continue;
+    const own = bytes.subarray(start, end);
+    if (!isAscii(own) && test(own)) return { line, start };
+    if (bytes[end] !== 0x0d || bytes[end + 1] !== 0x0a) line += 1;
+    start = end + 1;
+  }
+  return null;
+}
+
+export const encodingAdvice = ({ encodingOption = '“encoding”' }: DecodeOptions): string =>
+  `set ${encodingOption} to its encoding, such as gbk, big5, shift_jis or iso-8859-1`;
+
+export function decodeFile(file: Uint8Array, options: DecodeOptions = {}): FileText {
   const bytes = unpacked(file);
   rejectKnownFileTypes(bytes);
-  try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-    if (encodingOf(bytes) !== 'utf-8' || !isMisreadGbk(text)) return { text };
-  } catch {
-    // Not UTF-8.
-  }
-  if (bytes.includes(0)) throw unknownFormat('it is not a text file');
-  return windowsText(bytes, /\.(csv|tsv|txt)(\.gz)?$/i.test(name));
+  const marked = getBOMEncoding(bytes);
+  const encoding = marked ?? options.encoding ?? 'utf-8';
+  const text = fileTextIn(bytes, encoding)?.replace(/^\ufeff/, '');
+  if (text !== undefined) return { text, ...(/\P{ASCII}/u.test(text) && { encoding }) };
+  const isByLine = keepsAscii(encoding) && !bytes.subarray(0, 2).includes(0);
+  const bad = isByLine ? findLine(bytes, (line) => decodeAs(line, encoding) === null) : null;
+  const advice =
+    marked === null
+      ? `; ${encodingAdvice(options)}, or save it as UTF-8`
+      : ', although its byte order mark says so';
+  throw storeInsteadError(`it is not ${encodingName(encoding)} text${advice}`, bad?.line);
 }
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|\r|\n/);

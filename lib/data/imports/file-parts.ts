@@ -19,7 +19,7 @@ const nodesPerPart = 500;
 /** The bytes of a file, or its path on this machine. */
 export type ImportFile = Uint8Array | string;
 
-export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left' | 'guessedEncoding'>> {
+export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left' | 'encoding'>> {
   readonly nodes: readonly { readonly node: ImportNode; readonly line?: number }[];
   readonly unread?: readonly string[];
   /** Only in the last part. */
@@ -87,8 +87,8 @@ async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
 export async function* importParts(file: ImportFile, options: ParseOptions): AsyncGenerator<ImportPart> {
   if (options.asItIs !== true && (await isBackup([await headOf(file)]))) return yield* backupParts(file);
   const parsed = await parseImport(await wholeOf(file), options);
-  const { nodes, unread, deletes, left = [], guessedEncoding } = parsed;
+  const { nodes, unread, deletes, left = [], encoding } = parsed;
   yield* inParts(nodes.map((node) => ({ node })));
   const end = { isBackup: false, isUnreadKnown: unread !== null, scope: scopeOfImport(parsed).facts };
-  yield { nodes: [], unread: unread ?? [], deletes, left, guessedEncoding, end };
+  yield { nodes: [], unread: unread ?? [], deletes, left, encoding, end };
 }

@@ -2,6 +2,7 @@ import type { AclEntry } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
 import { jobNodesMax } from '@/lib/api/jobs';
+import type { Encoding } from '@/lib/base/encodings';
 import { BackupScope, ScopeFinder } from '@/lib/data/backup/scope';
 import type { NodeKind } from '@/lib/protocol/owners';
 import { pathError } from '@/lib/protocol/path';
@@ -12,6 +13,8 @@ export interface ImportNode {
   /** Relative to the target: empty for the target itself, otherwise `/…`. */
   readonly path: string;
   readonly data: Buffer | null;
+  /** Set if `data` is a text, held as UTF-8. It is written in the encoding of its target, and other values as they are. */
+  readonly isText?: true;
   /** Null if the file has none. Then a new znode gets the open ACL, and an existing one keeps its ACL. */
   readonly acl: readonly AclEntry[] | null;
   /** Why the value is not imported: an ephemeral belongs to its session, or the file does not have the real value. */
@@ -48,8 +51,8 @@ export interface ParsedImport {
   readonly covers?: readonly string[];
   /** Entries of the file that are skipped, such as .DS_Store. */
   readonly left?: readonly { readonly path: string; readonly why: PlanSkipReason }[];
-  /** The name of the file's encoding, if that is a guess. The values are UTF-8 regardless. */
-  readonly guessedEncoding?: string;
+  /** The encoding in which the text, or the unmarked names of a zip, were read. Absent if they are ASCII. */
+  readonly encoding?: Encoding | undefined;
 }
 
 export const scopeOfImport = ({ covers }: ParsedImport): BackupScope =>
@@ -64,7 +67,7 @@ export function coversOfListed(paths: Iterable<string>): Pick<ParsedImport, 'cov
   return finder.scope.covers('') ? {} : { covers: finder.scope.roots };
 }
 
-export interface FileText extends Pick<ParsedImport, 'guessedEncoding'> {
+export interface FileText extends Pick<ParsedImport, 'encoding'> {
   readonly text: string;
 }
 

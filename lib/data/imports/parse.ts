@@ -1,6 +1,6 @@
 import { isApiError } from '@/lib/api/errors';
 import { markdownFenceFault } from '@/lib/base/markdown-fence';
-import { decodeFile } from './decode';
+import { decodeFile, type DecodeOptions } from './decode';
 import { parseJson } from './formats/json';
 import { parseProperties } from './formats/properties';
 import { parseText } from './formats/text';
@@ -12,7 +12,7 @@ import { exportedFormatOf, parseExported } from './text-export/notes';
 
 /** Parses other programs' files without blocking the event loop. Backups are streamed (`file-parts.ts`). */
 
-export interface ParseOptions {
+export interface ParseOptions extends DecodeOptions {
   /** The file name. Its extension helps to detect text formats. */
   readonly name?: string | undefined;
   /** Whether the single top-level folder of a zip becomes a znode too. */
@@ -21,13 +21,14 @@ export interface ParseOptions {
   readonly asItIs?: boolean | undefined;
 }
 
+const ownHead = /^\{"format":"zoodeck(-plan)?",/;
 const section = /^\[[A-Za-z][^\]\r\n]*\][ \t]*[\r\n]/;
 /** Leading comments, which handwritten JSON may have. */
 const comments = /^(?:\s+|\/\/.*|\/\*[^]*?\*\/)*/;
 
 export async function parseImport(
   file: Uint8Array,
-  { name = '', keepTop = false, asItIs = false }: ParseOptions = {},
+  { name = '', keepTop = false, asItIs = false, ...decoding }: ParseOptions = {},
 ): Promise<ParsedImport> {
   if (asItIs) {
     const node = {
@@ -37,10 +38,13 @@ export async function parseImport(
     };
     return { format: 'files', nodes: [node], deletes: [], unread: [] };
   }
-  if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
-  const { text, ...guess } = decodeFile(file, name);
+  if (isZip(file)) return parseZip(Buffer.from(file), keepTop, decoding);
+  const { text, ...read } = decodeFile(file, decoding);
+  // Backups and plans are streamed, which takes no `encoding`.
+  if ((decoding.encoding ?? 'utf-8') !== 'utf-8' && ownHead.test(text))
+    throw importError('it is a backup or a plan, which must be UTF-8; save it as UTF-8');
   try {
-    return { ...(await parseAnyText(text, name)), ...guess };
+    return { ...(await parseAnyText(text, name)), ...read };
   } catch (error) {
     const fence = isApiError(error, 'BAD_REQUEST') ? markdownFenceFault(text) : null;
     throw fence === null ? error : storeInsteadError(fence.reason, fence.line);

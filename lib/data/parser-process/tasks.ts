@@ -181,8 +181,13 @@ export const tasks = {
     return (messages: readonly string[]) => descriptorsOf(set, new Set(messages));
   },
 
+  async fileReadings(language: string) {
+    const { fileReadings } = await import('@/lib/data/imports/file-readings');
+    return (file: ImportFile) => fileReadings(file, language);
+  },
+
   /** Reads the start of a file to find its root path, and whether it is a plan. */
-  async fileHead(_: null) {
+  async fileHead(encoding: ParseOptions['encoding'] | null) {
     const { backupHeadOf, firstZnodeOf } = await import('@/lib/data/backup/read');
     const { planHeadOf } = await import('@/lib/data/compare/plan-file');
     const { csvRootOf } = await import('@/lib/data/imports/formats/csv-columns');
@@ -193,7 +198,7 @@ export const tasks = {
       const plan = await planHeadOf([head]);
       const backup = await backupHeadOf([head]);
       const known = plan ?? backup;
-      const root = known?.root ?? csvRootOf(head) ?? migratorRootOf(head);
+      const root = known?.root ?? csvRootOf(head, encoding ?? 'utf-8') ?? migratorRootOf(head);
       return { plan, backup, root, cluster: known?.cluster || null, first: await firstZnodeOf([head]) };
     };
   },
@@ -206,9 +211,9 @@ export const streams = {
     yield* importParts(file, options);
   },
 
-  async *comparedParts({ file, name, path }: Readonly<Record<'file' | 'name' | 'path', string>>) {
+  async *comparedParts({ file, name, path, encoding }: Readonly<Record<'file' | 'name' | 'path', string>> & Pick<ParseOptions, 'encoding'>) {
     const { openFileSide, partsWithin, sortedChunksOf } = await import('@/lib/data/compare/file-contents');
-    const { parts, scope, ...head } = await openFileSide(file, name);
+    const { parts, scope, ...head } = await openFileSide(file, name, { encoding });
     yield { head, chunk: null, scope: null };
     for await (const chunk of sortedChunksOf(partsWithin(parts, path))) yield { head, chunk, scope: null };
     yield { head, chunk: null, scope: scope().facts };

@@ -277,10 +277,9 @@ export const jobs = {
     enforced: 'The members enforce quotas (enforceQuota=true) and will refuse the rest.',
     unknown: 'Members with enforceQuota=true will refuse the rest. The console cannot see whether it is set.',
   },
-  guessedEncoding:
-    'The file was read as {encoding}, and its values are written in UTF-8. If they look wrong, save the file as UTF-8.',
   encodings: 'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
   lacks: '{encoding} has no {character}',
+  fileEncoding: 'The file was read as {encoding}. If its text looks wrong, import it again with another encoding.',
   escaped:
     'In {count, plural, one {# value} other {# values}}, the new text gets quotes or escapes. Check that your application reads them.',
   lacksAcls:

@@ -32,6 +32,15 @@ export const transfer = {
   asItIs: 'Store the file as it is, as one znode',
   becomes:
     '{count, plural, one {The file becomes the znode {path}} other {# files become znodes, such as {path}}}',
+  encoding: {
+    label: 'Encoding of the file',
+    choose: {
+      text: 'The file is not UTF-8. Choose the encoding in which its text is correct:',
+      names: 'The file names in the zip are not UTF-8. Choose the encoding in which they are correct:',
+    },
+    readAs: { text: 'Read as {encoding}:', names: 'File names read as {encoding}:' },
+    change: 'Change encoding',
+  },
   uploadProgress: 'Upload',
   uploading: '{sent} of {total} uploaded',
   uploaded: '{total} uploaded',
@@ -65,7 +74,7 @@ export const transfer = {
     reasons: {
       unreadable: 'masked or unreadable, with its subtree',
       ephemeral: 'ephemeral',
-      binary: 'not UTF-8 text',
+      binary: 'binary, or not in its declared encoding',
       noValue: 'no value (null)',
     },
     incomplete: 'The saved file is incomplete and cannot be imported. Delete it.',

@@ -34,6 +34,15 @@ export const transfer: Translation<typeof source> = {
   keepTop: '为文件夹 {folder} 也创建节点',
   asItIs: '将文件原样存为单个节点',
   becomes: '{count, plural, =1 {文件将导入为节点 {path}} other {# 个文件将导入为节点，如 {path}}}',
+  encoding: {
+    label: '文件编码',
+    choose: {
+      text: '文件不是 UTF-8 编码，请选择显示正常的一项：',
+      names: 'zip 中的文件名不是 UTF-8 编码，请选择显示正常的一项：',
+    },
+    readAs: { text: '按 {encoding} 读取：', names: '文件名按 {encoding} 读取：' },
+    change: '更改编码',
+  },
   uploadProgress: '上传进度',
   uploading: '已上传 {sent}，共 {total}',
   uploaded: '已上传 {total}',
@@ -66,7 +75,7 @@ export const transfer: Translation<typeof source> = {
     reasons: {
       unreadable: '已脱敏或无法读取（含子树）',
       ephemeral: '临时节点',
-      binary: '不是 UTF-8 文本',
+      binary: '二进制数据，或与声明的编码不符',
       noValue: '无数据（null）',
     },
     incomplete: '已保存的文件不完整，无法导入，请删除。',

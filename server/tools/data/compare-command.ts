@@ -1,9 +1,9 @@
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { comparisonDefaults } from '@/lib/api/comparison-defaults';
 import type { AclOptions } from '@/lib/api/job-requests';
 import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
-import type { Encoding } from '@/lib/base/encodings';
+import { encodingNamed, encodings, type Encoding } from '@/lib/base/encodings';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { AuthParser, CommandShell } from './backup-commands';
 import type { Credential } from './cluster-client';
@@ -22,6 +22,7 @@ interface CompareShell extends CommandShell {
 interface CompareGiven extends TextWriting, Pick<AclOptions, 'newAcl'> {
   readonly at?: bigint;
   readonly auth: readonly Credential[];
+  readonly encoding?: Encoding;
   readonly json?: boolean;
   readonly all?: boolean;
   readonly ignore: readonly string[];
@@ -36,6 +37,12 @@ interface CompareGiven extends TextWriting, Pick<AclOptions, 'newAcl'> {
 }
 
 const collect = (text: string, before: readonly string[]): string[] => [...before, text];
+
+function encodingOf(label: string): Encoding {
+  const encoding = encodingNamed(label);
+  if (encoding === null) throw new InvalidArgumentError(`Use one of ${encodings.join(', ')}.`);
+  return encoding;
+}
 
 export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: CompareShell): void {
   const sideHelp =
@@ -70,6 +77,7 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
         keyValueFormats,
       ),
     )
+    .option('--encoding <name>', 'of a text file that is not UTF-8 and has no byte order mark, such as gbk', encodingOf)
     .option('--all', 'ephemerals and /zookeeper too')
     .option('--acls', 'list and sync ACLs too')
     .option('--no-acls', 'only count ACLs that differ; the default, except for two whole members')
@@ -125,6 +133,7 @@ async function runCompareCommand(
         });
   const options = {
     ...common,
+    encoding: given.encoding,
     hasAll: all,
     hasAcls,
     hasLayout,

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { withInput, type InputFile } from '@/lib/command/input-file';
 import { isStream } from '@/lib/command/file-names';
 import { parseConnectionString } from '@/lib/base/connection-string';
+import type { Encoding } from '@/lib/base/encodings';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { BackupError } from '@/lib/data/backup/error';
@@ -27,6 +28,8 @@ export interface SourceOptions {
   readonly credentials: readonly Credential[];
   /** The last transaction to apply from a data folder. */
   readonly upTo: bigint;
+  /** For a file that is neither UTF-8 nor has a byte order mark. */
+  readonly encoding?: Encoding | undefined;
   readonly printError: (sentence: string) => void;
 }
 
@@ -96,11 +99,11 @@ async function folderSource(
   return { batches: [contents()], root, scope: BackupScope.whole, unread: new Set() };
 }
 
-function fileSource({ name, path }: LocalSource, { printError }: SourceOptions): Source {
+function fileSource({ name, path }: LocalSource, { printError, encoding }: SourceOptions): Source {
   const source: Source = { batches: contents(), root: path, scope: BackupScope.whole, unread: new Set() };
   async function* contents(): AsyncGenerator<readonly Content[]> {
     try {
-      const { root, hasAcls, parts, scope } = await openFileSide(name);
+      const { root, hasAcls, parts, scope } = await openFileSide(name, name, { encoding, encodingOption: '--encoding' });
       if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
       for await (const part of partsWithin(parts, path)) {
         for (const one of part.unread) source.unread.add(one);

@@ -1,5 +1,6 @@
+import { getBOMEncoding, TextDecoder } from '@exodus/bytes/encoding-browser.js';
 import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
-import { encodingOf } from '@/lib/data/backup/text-lines';
+import type { Encoding } from '@/lib/base/encodings';
 
 /**
  * Detects the columns of a table of paths and values. Titles and empty rows may come before the header. A table of two
@@ -133,11 +134,13 @@ export function separatorOf(whole: string): string | null {
   return separators.find((separator) => hasHeader(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
 }
 
-/** Returns the root znode of a CSV export from the start of the file, or null for other files. */
-export function csvRootOf(head: Uint8Array): string | null {
-  const text = new TextDecoder(encodingOf(head)).decode(head);
+/** Returns the root znode of a CSV export from the start of the file, or null for other files and encodings. */
+export function csvRootOf(head: Uint8Array, encoding: Encoding): string | null {
+  // The head may end within a character, so only the root must be valid.
+  const text = new TextDecoder(getBOMEncoding(head) ?? encoding).decode(head);
   const separator = separatorOf(text);
   if (separator === null) return null;
   const columns = headOf(text, separator).map(columnsOf);
-  return columns.find((found) => found !== null)?.root ?? null;
+  const root = columns.find((found) => found !== null)?.root ?? null;
+  return root?.includes('\ufffd') === true ? null : root;
 }

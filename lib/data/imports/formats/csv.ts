@@ -2,7 +2,7 @@ import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
 import { isTtlMs } from '@/lib/protocol/owners';
 import { isWithin, nodeName } from '@/lib/protocol/path';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import { CellError, valueOf } from '../csv-values';
+import { CellError, isBase64Cell, valueOf } from '../csv-values';
 import {
   checkCount,
   checkedPath,
@@ -42,6 +42,8 @@ class Table {
   /** The parts of each value, by part number. */
   private readonly parts = new Map<string, Map<number, Buffer | null>>();
   private readonly more = new Map<string, Partial<ImportNode>>();
+  /** Whether each value is a text, and not in base64. */
+  private readonly isText = new Map<string, boolean>();
   private readonly unread: string[] = [];
   private readonly partial = new Set<string>();
   private hasEnd = false;
@@ -77,6 +79,10 @@ class Table {
     if (more !== null) this.more.set(path, more);
     const parts = this.parts.get(path) ?? new Map<number, Buffer | null>();
     if (parts.has(part)) throw importError(`${path || columns.root} appears twice`, line);
+    const isText = !isBase64Cell(cell(columns.value));
+    if (this.isText.get(path) === !isText)
+      throw importError(`the value of ${path || columns.root} has parts in base64 and others in text`, line);
+    this.isText.set(path, isText);
     parts.set(part, this.valueOf(cell(columns.value), cell(columns.bytes).trim(), line));
     this.parts.set(path, parts);
     checkCount(this.parts.size);
@@ -134,7 +140,8 @@ class Table {
       const values = numbers.map((number) => parts.get(number)!);
       const data =
         values.length === 1 ? values[0]! : Buffer.concat(values.map((value) => value ?? Buffer.of()));
-      nodes.push({ path, data, acl: null, ...this.more.get(path) });
+      const kind = data !== null && this.isText.get(path)! && { isText: true as const };
+      nodes.push({ path, data, acl: null, ...kind, ...this.more.get(path) });
     }
     if (nodes.length === 0 && this.unread.length === 0) throw importError('it has no rows with a path');
     // An export may be incomplete if it has no end row: it was truncated, or is from an older version.

@@ -28,7 +28,7 @@ export function invalidEntryError(entry: string, program: string, { issues }: z.
   );
 }
 
-interface SavedNode {
+interface SavedNode extends Pick<ImportNode, 'isText'> {
   readonly path: string;
   readonly data: Buffer | null;
   readonly acl: readonly AclEntry[];
@@ -53,14 +53,14 @@ export class SavedTree {
   private readonly left: { path: string; why: 'system' }[] = [];
   private readonly slice = new TimeSlice();
 
-  async add({ path, data, acl, owner = '0' }: SavedNode): Promise<void> {
+  async add({ path, acl, owner = '0', ...value }: SavedNode): Promise<void> {
     await this.slice.yieldIfDue();
     if (isSystem(path)) {
       this.left.push({ path, why: 'system' });
       return;
     }
     const relativePath = path === '/' ? '' : checkedPath(path);
-    this.nodes.push({ path: relativePath, data, acl: knownAcl(acl), ...kindOf(owner) });
+    this.nodes.push({ path: relativePath, ...value, acl: knownAcl(acl), ...kindOf(owner) });
     checkCount(this.nodes.length);
   }
 

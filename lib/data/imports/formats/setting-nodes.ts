@@ -29,7 +29,8 @@ export class SettingNodes {
     }
     this.bytes += data?.length ?? 0;
     if (this.bytes > bytesMax) throw importError(`its values have more than ${bytesMax} bytes`, line);
-    this.found.set(path, { node: { path: checkedPath(path, line), data, acl: null }, line });
+    const kind = typeof value === 'string' && { isText: true as const };
+    this.found.set(path, { node: { path: checkedPath(path, line), data, acl: null, ...kind }, line });
     checkCount(this.found.size);
   }
 

@@ -1,8 +1,11 @@
-import { isUtf8 } from 'node:buffer';
+import { isAscii } from 'node:buffer';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import { fromBufferPromise, getFileNameLowLevel, type Entry, type ZipFile } from 'yauzl';
 import { isJunk, ownValueName, topFolderOf } from '@/lib/api/file-trees';
+import { decodeAs } from '@/lib/base/decode-text';
+import { encodingName } from '@/lib/base/encodings';
+import { encodingAdvice, type DecodeOptions } from '../decode';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 import { manifestName, parseManifest, znodeOfFile } from '../zip-export/manifest';
 
@@ -15,8 +18,6 @@ const unpackedBytesMax = 128 * 1_048_576;
 
 const utf8Flag = 0x800;
 const unicodeNameField = 0x7075;
-/** File names as Chinese Windows encodes them. Names in other languages rarely match. */
-const chinese = /^(?:[\0-\x7f]|[\xa1-\xf7][\xa1-\xfe])*$/;
 const fileKinds = 0o170000;
 const symbolicLink = 0o120000;
 
@@ -24,17 +25,22 @@ export function isZip(file: Uint8Array): boolean {
   return file[0] === 0x50 && file[1] === 0x4b && (file[2] === 3 || file[2] === 5);
 }
 
-/** Many programs use an encoding other than the one that they declare. */
-function nameOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry): string {
-  const isDeclared = (flags & utf8Flag) !== 0 || extraFields.some(({ id }) => id === unicodeNameField);
-  const name = isDeclared
-    ? getFileNameLowLevel(flags, raw, extraFields, false)
-    : isUtf8(raw)
-      ? raw.toString('utf8')
-      : chinese.test(raw.toString('latin1'))
-        ? new TextDecoder('gb18030').decode(raw)
-        : getFileNameLowLevel(flags, raw, extraFields, false);
-  return name.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
+/** Returns null unless the name is ASCII, or the zip marks it as UTF-8 and it is. */
+function markedNameOf({ fileNameRaw: raw, generalPurposeBitFlag: flags, extraFields }: Entry): string | null {
+  const isMarked = (flags & utf8Flag) !== 0 || extraFields.some(({ id }) => id === unicodeNameField);
+  const name = getFileNameLowLevel(utf8Flag, raw, extraFields, false);
+  return (isMarked || isAscii(raw)) && !name.includes('\ufffd') ? name : null;
+}
+
+/** macOS and Info-ZIP write UTF-8 without marking it, and Windows writes the encoding of its language. */
+function nameOf(entry: Entry, options: DecodeOptions): string {
+  const { encoding = 'utf-8' } = options;
+  const name = markedNameOf(entry) ?? decodeAs(entry.fileNameRaw, encoding);
+  if (name !== null) return name.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
+  const shown = entry.fileNameRaw.toString('latin1', 0, 200).replace(/[^ -~]/g, '?');
+  throw importError(
+    `the file name ${shown} is not ${encodingName(encoding)}; ${encodingAdvice(options)}, or pack the files with UTF-8 names`,
+  );
 }
 
 async function bytesOf(zip: ZipFile, entry: Entry, name: string): Promise<Buffer> {
@@ -49,11 +55,11 @@ async function bytesOf(zip: ZipFile, entry: Entry, name: string): Promise<Buffer
   return data;
 }
 
-async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
+async function entriesOf(zip: ZipFile, options: DecodeOptions): Promise<Map<string, Entry>> {
   const entries = new Map<string, Entry>();
   let bytes = 0;
   for await (const entry of zip.eachEntry()) {
-    const name = nameOf(entry);
+    const name = nameOf(entry, options);
     if (name === '') continue;
     if (entries.has(name)) throw importError(`${name.slice(0, 200)} appears twice`);
     entries.set(name, entry);
@@ -80,8 +86,8 @@ function refusalOf(names: readonly string[]): string | null {
 export const isReadAsWritten = (names: readonly string[]): boolean =>
   refusalOf(names) === null && topFolderOf(names) === null;
 
-async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
-  const entries = await entriesOf(zip);
+async function read(zip: ZipFile, keepTop: boolean, options: DecodeOptions): Promise<ParsedImport> {
+  const entries = await entriesOf(zip, options);
   const names = [...entries.keys()].filter((name) => !isJunk(name));
   const refusal = refusalOf(names);
   if (refusal !== null) throw importError(refusal);
@@ -114,16 +120,31 @@ async function read(zip: ZipFile, keepTop: boolean): Promise<ParsedImport> {
   const inBase = (path: string): string => (path === '/' ? base : base + path);
   const unread = (manifest?.leftOut ?? []).map(({ path }) => inBase(path));
   const covers = manifest?.coversOnly?.map(inBase);
-  return { format: 'files', nodes, deletes: [], unread, covers, left: [...left, ...links] };
+  const hasUnmarked = entries.values().some((entry) => markedNameOf(entry) === null);
+  const encoding = hasUnmarked ? (options.encoding ?? 'utf-8') : undefined;
+  return { format: 'files', nodes, deletes: [], unread, covers, encoding, left: [...left, ...links] };
 }
 
-/** A single top-level folder becomes a znode only if `keepTop` is set. */
-export async function parseZip(file: Buffer, keepTop: boolean): Promise<ParsedImport> {
+async function withZip<Result>(file: Buffer, use: (zip: ZipFile) => Promise<Result>): Promise<Result> {
   try {
     const zip = await fromBufferPromise(file, { lazyEntries: true, decodeStrings: false, autoClose: false });
-    return await read(zip, keepTop);
+    return await use(zip);
   } catch (error) {
     if (!(error instanceof Error) || error.name === 'ApiError') throw error;
     throw importError(`it is not a readable zip file: ${error.message.replace(/\.$/, '')}`);
   }
 }
+
+/** A single top-level folder becomes a znode only if `keepTop` is set. */
+export const parseZip = (file: Buffer, keepTop: boolean, options: DecodeOptions): Promise<ParsedImport> =>
+  withZip(file, (zip) => read(zip, keepTop, options));
+
+/** Returns the names to which `encoding` applies, one in each line. */
+export const unmarkedNames = (file: Buffer): Promise<Buffer> =>
+  withZip(file, async (zip) => {
+    checkCount(zip.entryCount);
+    const lines: Buffer[] = [];
+    for await (const entry of zip.eachEntry())
+      if (markedNameOf(entry) === null) lines.push(entry.fileNameRaw, Buffer.from('\n'));
+    return Buffer.concat(lines);
+  });

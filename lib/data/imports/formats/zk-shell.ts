@@ -37,7 +37,7 @@ export async function parseZkShell(value: object): Promise<ParsedImport | null> 
     if (content !== null && encoding === 'base64' && !base64.safeParse(content).success)
       throw importError(`content of ${path.slice(0, 200)} does not match the format of zk_shell`);
     const data = content === null ? null : Buffer.from(content, encoding);
-    await tree.add({ path, data, acl: aclEntries(acls ?? []) });
+    await tree.add({ path, data, acl: aclEntries(acls ?? []), ...(encoding === 'utf8' && { isText: true }) });
   }
   return tree.parsed('zk_shell');
 }

@@ -46,7 +46,7 @@ export async function parseZkui(text: string): Promise<ParsedImport> {
     const path = checkedPath(joinPath(parent, name), at);
     const value = rest.join('=');
     const data = Buffer.from(value.replaceAll('\\n', '\n'));
-    nodes.set(path, { node: { path, data, acl: null, ...skipReasonOf(value) }, line: at });
+    nodes.set(path, { node: { path, data, isText: true, acl: null, ...skipReasonOf(value) }, line: at });
     checkCount(nodes.size);
   }
   const kept = [...nodes.values()].filter(({ node, line }) => !isDeletedAfter(node.path, line, deletes));

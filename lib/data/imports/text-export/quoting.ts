@@ -2,11 +2,8 @@ import { isPlainText } from '@/lib/data/formats/yaml-plain';
 
 /** Writes any text so that the import, Java's Properties, SnakeYAML, PyYAML and JSON parsers read it back. Pure. */
 
-/**
- * Characters that parsers reject, take for line breaks or spaces, or that editors lose. The last two ranges are rare
- * letters, which the import would take for misread GBK.
- */
-const fragile = /[\p{Cc}\u00a0\u2028\u2029\ufeff\ufffe\uffff\u0250-\u0377\u03cf-\u03ff]/gu;
+/** Characters that parsers reject, take for line breaks or spaces, or that editors lose. */
+const fragile = /[\p{Cc}\u00a0\u2028\u2029\ufeff\ufffe\uffff]/gu;
 const unicodeEscape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 const depthMax = 100;

@@ -1,8 +1,9 @@
-import { isUtf8 } from 'node:buffer';
 import { ApiError } from '@/lib/api/errors';
 import { jobNodesMax } from '@/lib/api/jobs';
 import type { LeftOutReason, TextFormat } from '@/lib/api/transfer';
+import type { Encoding } from '@/lib/base/encodings';
 import { parentPath } from '@/lib/protocol/path';
+import { exportedText } from '../exported-text';
 import { isActivationKey } from '../formats/spring-profiles';
 import { yamlCharsMax } from '../formats/yaml';
 import {
@@ -27,6 +28,8 @@ export interface ExportedZnode {
   /** Relative to the exported znode, which is `/`. */
   readonly path: string;
   readonly data: Buffer | null;
+  /** The encoding that is declared for it. The file is UTF-8 regardless. */
+  readonly encoding?: Encoding;
   /** Set if no format can hold it. */
   readonly why?: LeftOutReason | undefined;
 }
@@ -57,8 +60,8 @@ export class TextExport {
     private readonly root: string,
   ) {}
 
-  add({ path, data, why }: ExportedZnode): void {
-    const value = why === undefined ? this.valueOf(data) : null;
+  add({ path, data, encoding = 'utf-8', why }: ExportedZnode): void {
+    const value = why === undefined ? this.valueOf(data, encoding) : null;
     this.entries.push({
       path,
       bytes: data?.byteLength ?? 0,
@@ -92,11 +95,11 @@ export class TextExport {
   }
 
   /** Returns null if the format cannot hold the bytes. */
-  private valueOf(data: Buffer | null): string | null {
+  private valueOf(data: Buffer | null, encoding: Encoding): string | null {
     if (data === null) return 'null';
-    const isText = isUtf8(data);
-    if (this.format === 'yaml' && (!isText || data.includes(0))) return `!!binary ${data.toString('base64')}`;
-    return isText ? textWriters[this.format](data.toString()) : null;
+    const text = exportedText(data, encoding);
+    if (this.format === 'yaml' && (text === null || text.includes('\0'))) return `!!binary ${data.toString('base64')}`;
+    return text === null ? null : textWriters[this.format](text);
   }
 
   /** Properties have no null, but the import creates the missing parents of a path without a value. */

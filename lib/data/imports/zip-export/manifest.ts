@@ -25,10 +25,10 @@ export const manifestText = (content: ZipManifest): string => `${JSON.stringify(
 
 export function parseManifest(file: Buffer): ZipManifest {
   try {
-    return manifest.parse(JSON.parse(new TextDecoder().decode(file)));
+    return manifest.parse(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(file)));
   } catch (error) {
     const [issue] = error instanceof z.ZodError ? error.issues : [];
-    const reason = issue === undefined ? 'it is not JSON' : `${issue.path.join('.')}: ${issue.message}`;
+    const reason = issue === undefined ? 'it is not JSON in UTF-8' : `${issue.path.join('.')}: ${issue.message}`;
     throw importError(`its file ${manifestName} is damaged (${reason.slice(0, 300)})`);
   }
 }

@@ -57,10 +57,11 @@ function fileSide(
 ): Side {
   const { path } = side;
   const state: SideState = { ...newSideState(side), file: { name, root: null } };
+  const encoding = side.kind === 'upload' ? side.encoding : undefined;
   let covered = BackupScope.whole;
   const read = async (file: string, into: SideWriter): Promise<void> => {
     try {
-      for await (const { head, chunk, scope } of parseFile('comparedParts', { file, name, path })) {
+      for await (const { head, chunk, scope } of parseFile('comparedParts', { file, name, path, encoding })) {
         state.hasAcls = head.hasAcls;
         state.file = { name, root: head.root };
         if (into.cancelled()) return;

@@ -1,5 +1,6 @@
 import 'server-only';
 import { csvLine, csvMark } from '@/lib/base/csv';
+import type { Encoding } from '@/lib/base/encodings';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { cellsOf } from '@/lib/data/imports/csv-values';
@@ -23,9 +24,9 @@ function kindNote(stat: Row['stat']): string {
   return kind.kind === 'ttl' ? `ttl ${kind.ttlMs}` : kind.kind;
 }
 
-export function csvRows({ path, stat, data, readable }: Row, isPartial = false): string {
+export function csvRows({ path, stat, data, readable }: Row, isPartial = false, encoding: Encoding = 'utf-8'): string {
   if (!readable) return csvLine([path, '', '', '', '', 'unread', '']);
-  const cells = cellsOf(data);
+  const cells = cellsOf(data, encoding);
   const facts = stat === null ? ['', ''] : [stat.version, new Date(Number(stat.mtime)).toISOString()];
   return cells
     .map(({ value, bytes }, index) => {
@@ -47,8 +48,8 @@ export async function exportCsv(
 ): Promise<void> {
   await emit(csvHead(content.root));
   for await (const found of content.nodes({ data: true })) {
-    if (found.length > 0)
-      await emit(found.map((node) => csvRows(node, content.isPartial(node.path))).join(''));
+    const rows = found.map((node) => csvRows(node, content.isPartial(node.path), content.encodingAt(node.path)));
+    if (rows.length > 0) await emit(rows.join(''));
   }
   await emit(csvEnd);
 }

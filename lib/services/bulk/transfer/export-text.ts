@@ -23,7 +23,8 @@ export async function exportText(format: TextFormat, content: ExportContent, emi
   const slice = new TimeSlice();
   for await (const found of content.nodes({ data: true })) {
     for (const node of found) {
-      file.add({ path: pathSuffix(root, node.path) || '/', data: node.data, why: reasonToLeaveOut(node) });
+      const path = pathSuffix(root, node.path) || '/';
+      file.add({ path, data: node.data, encoding: content.encodingAt(node.path), why: reasonToLeaveOut(node) });
       await slice.yieldIfDue();
     }
   }

@@ -11,8 +11,10 @@ import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
+import type { EncodingAt } from '@/lib/data/values/encodings';
 import { pathSuffix } from '@/lib/protocol/path';
 import type { VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
@@ -39,6 +41,7 @@ const leftOutListedMax = 100;
 export interface ExportContent extends SavedSubtrees {
   readonly cluster: string;
   readonly isPartial: (path: string) => boolean;
+  readonly encodingAt: EncodingAt;
   readonly zxid: string | null;
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
@@ -142,6 +145,7 @@ export class ExportRun extends Run {
         root: this.path,
         paths: this.roots,
         isPartial,
+        encodingAt: encodingsOf(this.cluster),
         coversOnly: () => (finder.scope.covers('') ? undefined : finder.scope.roots.sort()),
         zxid: this.seen.visibility.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants, note, hasCredentials),

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { BackupPart } from '@/lib/api/backups';
 import type { PlanSkipReason } from '@/lib/api/job-reasons';
+import type { Encoding } from '@/lib/base/encodings';
 import { BackupError } from '@/lib/data/backup/error';
 import { BackupScope } from '@/lib/data/backup/scope';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -35,7 +36,8 @@ export interface StagedImport {
   readonly lacksAcls: boolean;
   /** What a backup lacks. Empty for the files of other programs. */
   readonly missing: readonly BackupPart[];
-  readonly guessedEncoding: string | undefined;
+  /** The encoding in which the file was read, unless it is ASCII. */
+  readonly encoding: Encoding | undefined;
 }
 
 async function stage(
@@ -45,18 +47,18 @@ async function stage(
   cancelled: () => boolean,
 ): Promise<Omit<StagedImport, 'staging'>> {
   const subtree = new FileSubtree(options.subtree ?? '/');
-  const { name, keepTop = false, asItIs } = options;
+  const { name, keepTop = false, asItIs, encoding } = options;
   const slice = new TimeSlice();
   const found = {
     deletes: [] as string[],
     left: [] as StagedImport['left'],
     lacksAcls: false,
     missing: [] as StagedImport['missing'],
-    guessedEncoding: undefined as string | undefined,
+    encoding: undefined as Encoding | undefined,
   };
   let hasNodes = false;
   let hasAcls = false;
-  for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
+  for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs, encoding } })) {
     const nodes = part.nodes.flatMap((one) =>
       subtree.take(one.node).map((node) => ({ node, line: one.line })),
     );
@@ -73,7 +75,7 @@ async function stage(
       subtree.requireFound(hasNodes, staging.isNamedUnread(''), staging.scope.isExcluded(''));
       found.deletes = subtree.takeTrees(part.deletes ?? []);
       found.left = (part.left ?? []).flatMap((one) => subtree.take(one));
-      found.guessedEncoding = part.guessedEncoding;
+      found.encoding = part.encoding;
       found.missing = part.end.missing ?? [];
       found.lacksAcls = !part.end.isBackup && hasNodes && !hasAcls;
     }

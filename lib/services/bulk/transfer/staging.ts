@@ -40,6 +40,7 @@ const storedDetails = z.looseObject({
   kind: storedNodeKind.optional(),
   quota: z.string().optional(),
   cversion: z.number().optional(),
+  isText: z.literal(true).optional(),
   isFolder: z.literal(true).optional(),
 });
 
@@ -80,8 +81,8 @@ export class Staging {
 
   add(nodes: readonly FoundNode[]): void {
     for (const { node, line } of nodes) {
-      const { path: at, data, acl, isNot, kind, quota, cversion, isFolder } = node;
-      const more = JSON.stringify({ isNot, kind, quota, cversion, isFolder });
+      const { path: at, data, acl, isNot, kind, quota, cversion, isText, isFolder } = node;
+      const more = JSON.stringify({ isNot, kind, quota, cversion, isText, isFolder });
       if (this.insert.run(keyOf(at), line ?? null, data, acl && JSON.stringify(acl), more).changes === 0)
         throw importError(`${JSON.stringify(at.slice(0, 200))} appears twice`, line);
       this.count += 1;

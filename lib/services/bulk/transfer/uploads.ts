@@ -7,6 +7,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
+import type { Encoding } from '@/lib/base/encodings';
 import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -163,8 +164,8 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   upload.source = head.cluster ?? undefined;
 }
 
-export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
-  return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
+export async function fileHead(file: ImportFile, encoding?: Encoding): Promise<Result<'fileHead'>> {
+  return requireParsed(await parseOne('fileHead', encoding ?? null, file), 'the first line of the file');
 }
 
 function viewOf(id: string, { bytes, root, source }: Upload): UploadView {
@@ -206,8 +207,19 @@ export function backupTimeOf(cluster: ClusterSettings, id: string): number | nul
   return uploads().find(cluster, id).backupAt;
 }
 
-export function readUpload(cluster: ClusterSettings, id: string): UploadView {
-  return viewOf(id, uploads().find(cluster, id));
+/** `encoding` applies to the root that a CSV export names. */
+export async function readUpload(
+  cluster: ClusterSettings,
+  id: string,
+  { language, encoding }: { readonly language?: string | undefined; readonly encoding?: Encoding | undefined } = {},
+): Promise<UploadView> {
+  const upload = uploads().find(cluster, id);
+  const { file } = upload;
+  const view = viewOf(id, upload);
+  if (encoding !== undefined) view.root = (await fileHead(file, encoding)).root;
+  if (language === undefined) return view;
+  const text = requireParsed(await parseOne('fileReadings', language, file), 'the file');
+  return text === null ? view : { ...view, text };
 }
 
 export async function dropUpload(cluster: ClusterSettings, id: string): Promise<void> {

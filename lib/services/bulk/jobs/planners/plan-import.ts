@@ -3,12 +3,16 @@ import { createReadStream } from 'node:fs';
 import { ApiError } from '@/lib/api/errors';
 import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequestOf } from '@/lib/api/jobs';
+import { encodingName } from '@/lib/base/encodings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
+import { lackedCharacter } from '@/lib/data/values/encode-text';
+import type { EncodingAt } from '@/lib/data/values/encodings';
 import { aclView } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { absolutePath, isDescendant, pathSuffix } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
@@ -25,6 +29,7 @@ import type { ParentStates } from '../checks/parent-states';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
+import { bytesToWrite, replacesUndecoded } from './import-text';
 import type { ItemArgs } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
 import { backupTimeOf, fileHead, uploadedFile } from '../../transfer/uploads';
@@ -48,14 +53,14 @@ interface ImportPlan extends Omit<ImportRequest, 'file'> {
 
 async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
   const work = async (staged: StagedImport): Promise<void> => {
-    const { staging, left, deletes, lacksAcls, missing, guessedEncoding } = staged;
+    const { staging, left, deletes, lacksAcls, missing, encoding } = staged;
     const { path } = options;
     const relatives = lacksAcls ? undefined : () => stagedRelatives(staging, cluster, path, plan);
     plan.access = new AccessCheck({ ...options, relatives });
     for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
     for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
-    if (guessedEncoding !== undefined) plan.facts.guessedEncoding = guessedEncoding;
+    if (encoding !== undefined) plan.facts.fileEncoding = encoding;
     plan.facts.missing = [...missing];
     plan.facts.expected = staging.count;
     const { parents } = await plan.checksOf(cluster.id);
@@ -74,6 +79,7 @@ class ImportComparison {
   private readonly ancestors: ImportAncestors;
   private readonly quotas: ImportQuotas;
   private readonly gate: ValueGate;
+  private readonly encodingAt: EncodingAt;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -84,6 +90,7 @@ class ImportComparison {
     this.ancestors = new ImportAncestors(options.path, (znode, counter) => this.noteEnd(znode, counter));
     this.quotas = new ImportQuotas(cluster, options.overwrite, plan);
     this.gate = new ValueGate(cluster, { reveals: 'all' });
+    this.encodingAt = encodingsOf(cluster);
   }
 
   async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
@@ -161,16 +168,28 @@ class ImportComparison {
 
   private async create(node: TargetNode, parent: Ancestor | null): Promise<boolean> {
     const { cluster, plan } = this;
-    const { path, data } = node;
+    const { path } = node;
     if (parent !== null && !parent.canBeParent) {
       plan.skip(path, 'noParent');
       return false;
     }
+    const data = this.bytesOf(node);
+    if (data === undefined) return false;
     const acl = node.acl ?? (this.options.isBackup && !node.implied ? unknownAcl : undefined);
     const args = { acl, kind: node.kind, ...(await this.sourceOf(path, data)) };
     if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
     plan.facts.bytes += data?.byteLength ?? 0;
     return true;
+  }
+
+  /** Skips the znode and returns undefined if its encoding lacks a character. */
+  private bytesOf(node: TargetNode): Buffer | null | undefined {
+    const encoding = this.encodingAt(node.path);
+    const data = bytesToWrite(node, encoding);
+    if (data !== undefined) return data;
+    const lacked = lackedCharacter(String(node.data), encoding);
+    this.plan.skip(node.path, 'encoding', `${encodingName(encoding)} has no ${lacked}`);
+    return undefined;
   }
 
   private async sourceOf(target: string, data: Buffer | null): Promise<Pick<ItemArgs, 'syncedFrom'>> {
@@ -182,7 +201,10 @@ class ImportComparison {
     return { syncedFrom: { cluster: this.cluster.id, path, ...(isMasked && { isMasked }) } };
   }
 
-  private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
+  private async change(node: TargetNode, now: ImageParts): Promise<void> {
+    const { path, acl } = node;
+    const data = this.bytesOf(node);
+    if (data === undefined) return;
     const { plan } = this;
     const { overwrite } = this.options;
     const cluster = this.cluster.id;
@@ -203,6 +225,7 @@ class ImportComparison {
       if (isSame && !setsAcl) plan.facts.unchanged += 1;
       else if (!overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
       if (!isSame) {
+        if (await replacesUndecoded(node, now.data, this.encodingAt(path))) return plan.skip(path, 'otherEncoding');
         const args = { version: now.stat.version, czxid, ...(await this.sourceOf(path, data)) };
         await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
         plan.facts.bytes += data?.byteLength ?? 0;
@@ -232,7 +255,7 @@ export const importPlanner: Planner<ImportRequest> = {
   // A file that is imported above its own path would overwrite that ancestor, and spill its children into it.
   async target(cluster, request) {
     if (request.subtree !== undefined || request.asItIs === true) return { path: request.path };
-    const { root } = await fileHead(fileOf(cluster, request));
+    const { root } = await fileHead(fileOf(cluster, request), request.encoding);
     return { path: defaultTarget(request.path, root) };
   },
   // The content of the file is only known later, and is checked by `requireItems`.
@@ -261,7 +284,7 @@ export const importPlanner: Planner<ImportRequest> = {
   roots: ({ path }) => [path],
   async plan(cluster, request, plan) {
     const file = fileOf(cluster, request);
-    const head = await fileHead(file);
+    const head = await fileHead(file, request.encoding);
     const hasOwnId = head.cluster === cluster.id;
     const isOwnPath = head.root !== null && absolutePath(head.root, request.subtree ?? '/') === request.path;
     if (head.plan === null) {

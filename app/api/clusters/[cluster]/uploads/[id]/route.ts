@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { requireBytes } from '@/lib/services/core/http/request-body';
-import { uploadQuery, uploadView } from '@/lib/api/transfer';
+import { readUploadQuery, uploadQuery, uploadView } from '@/lib/api/transfer';
 import { dropUpload, readUpload, writePart } from '@/lib/services/bulk/transfer/uploads';
 
 const options = {
@@ -12,8 +12,8 @@ const options = {
 } as const;
 
 export const GET = clusterGet(
-  { params: ['id'], permission: 'jobs', where: 'somewhere', reply: uploadView },
-  (cluster, { params }) => readUpload(cluster, params.id),
+  { params: ['id'], permission: 'jobs', where: 'somewhere', query: readUploadQuery, reply: uploadView },
+  (cluster, { params, query }) => readUpload(cluster, params.id, query),
 );
 
 export const PUT = clusterRoute({ ...options, query: uploadQuery }, (cluster, { params, query, request }) =>
@@ -22,7 +22,7 @@ export const PUT = clusterRoute({ ...options, query: uploadQuery }, (cluster, { 
 
 export const DELETE = clusterRoute(options, async (cluster, { params }) => {
   const id = params.id;
-  const view = readUpload(cluster, id);
+  const view = await readUpload(cluster, id);
   await dropUpload(cluster, id);
   return view;
 });
