@@ -6,6 +6,7 @@ import { EncodingChoice } from '@/components/transfer/encoding-choice';
 import { clusterOptions } from '@/components/ui/cluster-options';
 import { Field, Input } from '@/components/ui/input';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { useReadingLanguage } from '@/components/ui/reading-list';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
@@ -217,7 +218,7 @@ function UploadFields({
     onSide({ kind: 'upload', upload: view.id, name: file.name, path: '/' });
   };
   const { path = '/' } = side ?? {};
-  const { text } = useUploadText(cluster, side?.upload);
+  const { text } = useUploadText(cluster, side?.upload, useReadingLanguage());
   return (
     <>
       <Field label={t('upload')} help={side?.name ?? t('uploadHelp')}>

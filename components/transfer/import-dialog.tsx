@@ -4,6 +4,7 @@ import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { useReadingLanguage } from '@/components/ui/reading-list';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { defaultTarget } from '@/lib/api/import-target';
@@ -39,7 +40,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const { uploading, start, take } = useUpload(cluster);
   const sent = uploading?.view ?? null;
   const [encoding, setEncoding] = useState<Encoding>();
-  const read = useUploadText(cluster, options.asItIs ? undefined : sent?.id, encoding);
+  const read = useUploadText(cluster, options.asItIs ? undefined : sent?.id, useReadingLanguage(), encoding);
   const needsEncoding = read.text?.isUtf8 === false && encoding === undefined;
   const root = options.asItIs ? null : (read.root ?? sent?.root ?? null);
   const to = typedTo ?? defaultTarget(path, root);

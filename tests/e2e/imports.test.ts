@@ -152,3 +152,38 @@ test('imports a folder and a CSV file, and reports a parse error with its file a
   await close();
   await removeDir(path.dirname(folder));
 });
+
+test('a file that is not UTF-8 is imported in the encoding that the user chooses', async () => {
+  const { page, faults, close } = await openPage(browser);
+  const dialog = page.getByRole('dialog');
+  const review = dialog.getByRole('button', { name: 'Review changes' });
+  const file = (text: string) => ({
+    name: 'app.properties',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(text, 'latin1'),
+  });
+  const beijing = file('port=1\ncity=\xb1\xb1\xbe\xa9\n');
+  await page.goto(pageUrl(running.url, 'local', 'tree', '/'));
+  await chooseAction(page, 'Import…');
+  await dialog.getByLabel('Into path').fill('/chosen');
+  // These bytes are valid UTF-8 too.
+  await dialog.getByLabel('File', { exact: true }).setInputFiles(file('channel=\xc6\xbd\xcc\xa8\n'));
+  await dialog.getByText('Read as UTF-8:').waitFor();
+  await dialog.getByRole('button', { name: 'Change encoding' }).click();
+  await dialog.getByRole('button', { name: 'GBK channel=平台' }).click();
+  await dialog.getByText('Read as GBK:').waitFor();
+
+  await dialog.getByLabel('File', { exact: true }).setInputFiles(beijing);
+  await dialog.getByText('The file is not UTF-8.').waitFor();
+  expect(await review.isDisabled()).toBe(true);
+  await dialog.getByRole('button', { name: 'GBK city=北京' }).press('Enter');
+  await dialog.locator(':focus', { hasText: 'Change encoding' }).waitFor();
+  await review.click();
+  await dialog.getByText('The file was read as GBK.').waitFor();
+  await dialog.getByText('北京').waitFor();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('Imported with 3 changes').waitFor();
+  expect((await new Writer(running.serverPort).data('/chosen/city')).text).toBe('北京');
+  expect(faults).toEqual([]);
+  await close();
+});

@@ -119,8 +119,8 @@ describe('a backup', () => {
       changed.replaceAll('\n', '\r\n'),
       changed.replaceAll('\n', '\r'),
     ]) {
-      for (const encoding of ['utf8', 'utf16le'] as const)
-        expect((await read(Buffer.from(file, encoding))).nodes).toMatchObject([{ path: '/é', data: 'aGo=' }]);
+      for (const bytes of [Buffer.from(file), Buffer.from(file.replace(/^\ufeff?/, '\ufeff'), 'utf16le')])
+        expect((await read(bytes)).nodes).toMatchObject([{ path: '/é', data: 'aGo=' }]);
     }
     expect((await read(text.replaceAll('\n', '\r\n'))).nodes).toHaveLength(1);
   });

@@ -169,29 +169,11 @@ test('rejects an ambiguous row', async () => {
   for (const [text, reason] of Object.entries(reasons)) expect(await faultOf(text), text).toMatch(reason);
 });
 
-test('reads a table that Excel saved in a legacy encoding only if it is unambiguous', async () => {
-  const read = async (hex: string) => {
-    const file = Buffer.concat([Buffer.from('path;value\r\n/a;'), Buffer.from(hex, 'hex')]);
-    const { nodes: found } = await parseImport(file, { name: 'shop.csv' });
-    return found[0]?.data?.toString();
-  };
-  expect(await read('42fc63686572')).toBe('Bücher');
-  expect(await read('c5e4d6c3')).toBe('配置');
-  expect(await read('cfb5cdb3')).toBe('系统');
-  await expect(read('6372e86d65')).rejects.toThrow(
-    'line 2: it could be read as "/a;crème" or "/a;crčme"; save it as UTF-8, in Excel as “CSV UTF-8”',
-  );
-  expect(await read('c974617420657420e974e920a735')).toBe('État et été §5');
-  // Excel for Mac: Köln, Straße, and Café.
-  for (const hex of ['4b9a6c6e', '53747261a765', '4361668e'])
-    await expect(read(hex)).rejects.toThrow(
-      /it could be read as .* or "\/a;(Köln|Straße|Café)"; save it as UTF-8/,
-    );
-  const mac = Buffer.from('706174683b76616c75650d2f613b63728f6d65206f75204b9a6c6e0d', 'hex');
-  expect((await parseImport(mac, { name: 'shop.csv' })).nodes[0]?.data?.toString()).toBe('crème ou Köln');
-  await expect(read('5a61bff3b3e6')).rejects.toThrow('or "/a;Zażółć"; save it as UTF-8');
-  await expect(read('5a61bff3b3e62067ea9c6cb9206a619ff1')).rejects.toThrow(
-    'neither UTF-8 nor UTF-16; save it as UTF-8, in Excel',
+test('the parts of a value are all text or all base64', async () => {
+  const data = Buffer.from(`${'a'.repeat(32_000)}base64:AAAA`);
+  expect(await valuesOf(exported({ '/app/a': data }))).toEqual({ '/a': data.toString() });
+  expect(await faultOf('path,value,note\n/a,é,part 1\n/a,base64:AAAA,part 2\n')).toMatch(
+    'line 3: the value of /a has parts in base64 and others in text',
   );
 });
 

@@ -78,7 +78,6 @@ test('reads text in the common encodings and line endings', async () => {
     Buffer.from(`\ufeff${text}`),
     Buffer.from(text.replaceAll('\r\n', '\r')),
     Buffer.from(`\ufeff${text}`, 'utf16le'),
-    Buffer.from(text, 'utf16le'),
     swapped,
     gzipSync(Buffer.from(text)),
   ];

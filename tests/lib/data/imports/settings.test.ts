@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseImport } from '@/lib/data/imports/parse';
-import { legacyEncodings, legacyWords, toLegacy } from '../../../support/legacy-encodings';
 
 /**
  * Settings files. Each value is imported as written, and content that a znode cannot represent is rejected with its
@@ -224,42 +223,10 @@ test('errors for common YAML and JSON mistakes suggest a fix', async () => {
   for (const [text, reason] of advice) expect(await faultOf(text), text).toMatch(new RegExp(reason));
 });
 
-test('reads .properties files as Java does, in Latin-1 or UTF-8', async () => {
+test('reads .properties files as Java does', async () => {
   const text = 'größe=1\\\n   2\r\nk\\ e\\=y : v\\u00e9\\t\nname value\n! c\nempty\n';
   const wanted = { '/größe': '12', '/k e=y': 'vé\t', '/name': 'value', '/empty': '' };
-  for (const encoding of ['utf8', 'latin1'] as const)
-    expect(await read(Buffer.from(text, encoding), 'a.properties')).toEqual(wanted);
-  expect(await read(Buffer.from('name=\xcf\xb5\xcd\xb3\n', 'latin1'), 'a.properties')).toEqual({
-    '/name': '系统',
-  });
-  expect(await read(Buffer.from('a=it\x92s\n', 'latin1'), 'a.properties')).toEqual({ '/a': 'it’s' });
-});
-
-test.each([
-  ['a.properties', 'NAME=TEXT\r\nPORT=1'],
-  ['a.yml', 'NAME: "TEXT"\nPORT: 1'],
-  ['.env', 'NAME="TEXT"\nPORT=1'],
-  ['a.json', '{"NAME": "TEXT", "PORT": 1}'],
-  ['a.csv', 'key,value\r\nNAME,TEXT\r\nPORT,1'],
-])('%s in GBK or Latin-1 gives values in UTF-8, and reports its encoding', async (name, form) => {
-  for (const encoding of legacyEncodings) {
-    const file = toLegacy(form.replace('TEXT', legacyWords[encoding]), encoding);
-    expect(await read(file, name)).toEqual({ '/NAME': legacyWords[encoding], '/PORT': '1' });
-    expect((await parseImport(file, { name })).guessedEncoding).toBe(encoding === 'gbk' ? 'GBK' : 'Latin-1');
-    expect((await parseImport(file, { name, asItIs: true })).nodes[0]!.data).toEqual(file);
-  }
-  expect(await parseImport(Buffer.from(form), { name })).not.toHaveProperty('guessedEncoding');
-});
-
-test('rejects settings whose encoding is not clear', async () => {
-  const mixed = Buffer.concat([toLegacy('# 数据源配置数据源配置\n', 'gbk'), Buffer.from('a=测试')]);
-  const cyrillicInGbk = Buffer.from('a=\xa7\xb1\xa7\xd6\xa7\xe3\xa7\xda', 'latin1');
-  expect(await faultOf(cyrillicInGbk, '.env')).toMatch('save it as UTF-8');
-  expect(await faultOf(mixed, 'a.properties')).toMatch('line 2: this line is UTF-8, but other lines are not');
-  expect(await faultOf(Buffer.from('a=OPÇÃO', 'latin1'), '.env')).toMatch('or "a=OPÇÃO"; save it as UTF-8');
-  expect(await faultOf(Buffer.from('a: \x81', 'latin1'), 'a.yml')).toMatch(
-    'neither UTF-8 nor UTF-16; save it as UTF-8',
-  );
+  expect(await read(text, 'a.properties')).toEqual(wanted);
 });
 
 test('.env files are read as shells and Docker Compose read them', async () => {

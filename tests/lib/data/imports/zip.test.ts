@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { strToU8, zipSync, type Zippable } from 'fflate';
 import { expect, test } from 'vitest';
+import { fileReadings } from '@/lib/data/imports/file-readings';
 import { parseImport } from '@/lib/data/imports/parse';
 
 const file = (files: Zippable) => Buffer.from(zipSync(files));
@@ -53,15 +54,23 @@ function renamed(zip: Buffer, from: Buffer, to: Buffer): Buffer {
   return copy;
 }
 
-test('reads file names in the encodings that Windows and macOS use', async () => {
+test('reads unmarked file names as UTF-8 or in the named encoding, and refuses others', async () => {
   const zip = (name: string) => file({ [name]: strToU8('1') });
-  const placeholder = 'abcd.txt';
-  const as = (bytes: Buffer) => pathsOf(renamed(zip(placeholder), Buffer.from(placeholder), bytes));
-  expect(await pathsOf(zip('größe.txt'))).toEqual(['/größe.txt 1']);
-  expect(await as(Buffer.from('ßü.txt'))).toEqual(['/ßü.txt 1']);
-  expect(await as(Buffer.from([0xc5, 0xe4, 0xd6, 0xc3, 0x2e, 0x74, 0x78, 0x74]))).toEqual(['/配置.txt 1']);
-  expect(await as(Buffer.from([0x67, 0x72, 0x94, 0x61, 0x2e, 0x74, 0x78, 0x74]))).toEqual(['/gröa.txt 1']);
+  const unmarked = (name: Buffer) =>
+    renamed(file({ 'abcd.txt': strToU8('1'), 'größe.txt': strToU8('2') }), Buffer.from('abcd'), name);
+  expect(await pathsOf(unmarked(Buffer.from('ßü')))).toEqual(['/ßü.txt 1', '/größe.txt 2']);
   expect(await pathsOf(zip('a\\b.txt'))).toEqual(['/b.txt 1']);
+  // The last byte is that of a backslash.
+  const windows = unmarked(Buffer.from('c5e4d55c', 'hex'));
+  expect(await faultOf(windows)).toMatch('.txt is not UTF-8; set “encoding” to its encoding');
+  expect(await parseImport(windows, { encoding: 'gbk' })).toMatchObject({
+    encoding: 'gbk',
+    nodes: [{ path: '/配誠.txt' }, { path: '/größe.txt' }],
+  });
+  const choice = await fileReadings(windows, 'zh-CN');
+  expect(choice).toMatchObject({ of: 'names', isUtf8: false });
+  expect(choice?.readings[0]).toEqual({ encoding: 'gbk', start: '配誠.txt' });
+  expect(await fileReadings(zip('größe.txt'), 'zh-CN')).toBeNull();
 });
 
 test('rejects a zip that cannot be imported and gives the reason', async () => {

@@ -68,7 +68,7 @@ test('rejects a truncated backup, a newer version or invalid paths, naming the f
     'in line 2',
   );
   expect(await faultOf(Buffer.from(' \n'))).toMatch('it is empty');
-  expect(await faultOf(Buffer.from('caf\u0081', 'latin1'))).toMatch('neither UTF-8 nor UTF-16');
+  expect(await faultOf(Buffer.from('caf\u0081', 'latin1'))).toMatch('line 1: it is not UTF-8 text');
   expect(readdirSync(path.join(host.dataDir, 'console', 'uploads'))).toEqual([]);
 });
 
