@@ -2,11 +2,10 @@
 
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { EncodingChoice } from '@/components/transfer/encoding-choice';
+import { EncodingChoice, useReadingLanguage } from '@/components/transfer/encoding-choice';
 import { clusterOptions } from '@/components/ui/cluster-options';
 import { Field, Input } from '@/components/ui/input';
 import { ProgressBar } from '@/components/ui/progress-bar';
-import { useReadingLanguage } from '@/components/ui/reading-list';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';

@@ -4,9 +4,16 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
 import { ReadingList } from '@/components/ui/reading-list';
 import type { FileReadings } from '@/lib/api/transfer';
 import { encodingName, type Encoding } from '@/lib/base/encodings';
+
+/** The pages are in two languages, so a Japanese user's language is only known from the browser. */
+export function useReadingLanguage(): string {
+  const { locale } = useDisplay();
+  return locale === 'zh-CN' ? locale : navigator.language;
+}
 
 export interface EncodingChoiceProps {
   readonly text: FileReadings;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultTarget } from '@/components/compare/default-target';
 import { directionOf } from '@/components/compare/direction';
+import { formatComparedSide, parseComparedSide } from '@/components/compare/side-text';
 import type { ComparedSide } from '@/lib/api/comparisons';
 
 const sides = {
@@ -24,6 +25,11 @@ test.each([
   ['backup', 'monday', 'left'],
 ] as const)('with %s on the left and %s on the right, the %s side is old', (left, right, before) => {
   expect(directionOf({ left: sides[left], right: sides[right] }).before).toBe(before);
+});
+
+test('the address keeps the encoding of an uploaded file', () => {
+  for (const side of [sides.file, { ...sides.file, name: 'a@b.csv', encoding: 'shift_jis' } as const])
+    expect(parseComparedSide(formatComparedSide(side))).toEqual(side);
 });
 
 const clusters = [

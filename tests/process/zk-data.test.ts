@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runZkData, writeBigDirectory } from '../support/big-log';
@@ -59,4 +60,14 @@ test('exits with 0 if OK, 1 on a finding and 2 on a usage error, and tolerates a
   const shell = `set -o pipefail; "${script}" log "${folder}" | head -n 2`;
   const shown = execFileSync('bash', ['-c', shell], { encoding: 'utf8' });
   expect(shown.split('\n')[1]).toMatch(/ zxid 0x1 create \/a,,\[31,s\{'world,'anyone\}$/);
+});
+
+test('compare refuses a file that is not UTF-8 until --encoding names its encoding', () => {
+  const [gbk, marked] = [path.join(small, 'gbk.properties'), path.join(small, 'marked.properties')];
+  writeFileSync(gbk, 'a=1\ncity=\xb1\xb1\xbe\xa9\n', 'latin1');
+  writeFileSync(marked, '\ufeffa=1\ncity=北京\n');
+  const run = (...args: string[]) => spawnSync(script, ['compare', gbk, marked, ...args], { encoding: 'utf8' });
+  expect(run()).toMatchObject({ status: 2, stderr: expect.stringMatching(/line 2: it is not UTF-8 text; set --encoding/) });
+  expect(run('--encoding', 'GBK').status).toBe(0);
+  expect(run('--encoding', 'ansi')).toMatchObject({ status: 2, stderr: expect.stringMatching(/Use one of utf-8, gbk/) });
 });

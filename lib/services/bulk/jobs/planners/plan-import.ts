@@ -3,10 +3,9 @@ import { createReadStream } from 'node:fs';
 import { ApiError } from '@/lib/api/errors';
 import { defaultTarget } from '@/lib/api/import-target';
 import type { JobRequestOf } from '@/lib/api/jobs';
-import { encodingName } from '@/lib/base/encodings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { unknownAcl, type AclOrigin } from '@/lib/data/acls/new-acls';
-import { lackedCharacter } from '@/lib/data/values/encode-text';
+import { lackOf } from '@/lib/data/values/encode-text';
 import type { EncodingAt } from '@/lib/data/values/encodings';
 import { aclView } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
@@ -187,8 +186,7 @@ class ImportComparison {
     const encoding = this.encodingAt(node.path);
     const data = bytesToWrite(node, encoding);
     if (data !== undefined) return data;
-    const lacked = lackedCharacter(String(node.data), encoding);
-    this.plan.skip(node.path, 'encoding', `${encodingName(encoding)} has no ${lacked}`);
+    this.plan.skip(node.path, 'encoding', lackOf(String(node.data), encoding));
     return undefined;
   }
 

@@ -297,3 +297,13 @@ test('a backup of two subtrees restores them with their ancestors, and deletes n
     ['cfg'],
   ]);
 });
+
+test('an uploaded file is compared in the encoding that its side names', async () => {
+  await make({ '/named': '', '/named/city': '北京', '/named/port': '2' });
+  const { id } = await upload(Buffer.from('port=1\ncity=\xb1\xb1\xbe\xa9\n', 'latin1'), 'a');
+  const left = { kind: 'upload', upload: id, name: 'a.properties', path: '/' } as const;
+  const right = tree('a', '/named');
+  expect((await compare({ left, right })).error?.message).toMatch('line 2: it is not UTF-8 text');
+  const found = await compare({ left: { ...left, encoding: 'gbk' }, right });
+  expect((await listed(found)).map(({ path }) => path)).toEqual(['/port']);
+});

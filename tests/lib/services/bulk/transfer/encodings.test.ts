@@ -40,9 +40,10 @@ test('a plan names the encoding in which its file was read, unless the file is A
 test('an import skips a text with a character that its encoding lacks, and names it', async () => {
   await make({ '/gbk/old': gbk('北京') });
   const view = await importing('/gbk', 'a.yml', 'new: 北京😀\nold: 😀\nfine: 北京\nbytes: !!binary 5Lit\n');
+  const lack = { encoding: 'gbk', character: '😀 (U+1F600)' };
   expect(view.left).toEqual([
-    { path: '/gbk/new', why: 'encoding', message: 'GBK has no 😀 (U+1F600)' },
-    { path: '/gbk/old', why: 'encoding', message: 'GBK has no 😀 (U+1F600)' },
+    { path: '/gbk/new', why: 'encoding', lack },
+    { path: '/gbk/old', why: 'encoding', lack },
   ]);
   await run(view);
   const values = await Promise.all(['old', 'fine', 'bytes'].map((name) => valueOf(`/gbk/${name}`)));
@@ -86,13 +87,13 @@ test('an export keeps or names the values that would not come back with their by
 test('an upload shows its text in each encoding, and its root in the chosen one', async () => {
   const file = gbk('path,value,root /配置\r\n/配置/a,北京\r\n');
   const { id, root } = await upload(file);
-  const read = async (query: string) =>
+  const read = async (query: { language: string } | { encoding: 'gbk' }) =>
     (await callRoute(uploads.GET, 'GET', 'c', { params: { id }, query })).body;
   expect(root).toBeNull();
-  const { text } = await read('language=zh-CN');
+  const { text } = await read({ language: 'zh-CN' });
   expect(text).toMatchObject({ of: 'text', isUtf8: false });
   expect(text?.readings[0]).toEqual({ encoding: 'gbk', start: 'path,value,root /配置' });
-  expect((await read('encoding=GBK')).root).toBe('/配置');
+  expect((await read({ encoding: 'gbk' })).root).toBe('/配置');
   await run(await importing('/', 'a.csv', file, 'gbk'));
   expect(String(await valueOf('/配置/a'))).toBe('北京');
 });
