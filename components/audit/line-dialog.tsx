@@ -17,6 +17,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { AuditLineView } from '@/lib/api/audit';
 import { isApiError } from '@/lib/api/errors';
 import { useChange } from '@/lib/queries/changes';
+import { useShownEncoding } from '@/lib/queries/encodings';
 import { pagePaths } from '@/lib/queries/paths';
 import { useAuditAction } from './action-names';
 import { differingChangeOf, numberOf, textDetailOf, znodesOf } from './line-details';
@@ -133,10 +134,11 @@ interface DifferenceProps extends Pick<LineDialogProps, 'valueChange'> {
 function Difference({ cluster, id, valueChange }: DifferenceProps) {
   const t = useTranslations('audit');
   const { data, error, refetch } = useChange(cluster, id);
+  const encoding = useShownEncoding(cluster, data?.change.path ?? '/');
   return (
     <div data-wide className="mt-3 flex flex-col gap-3">
-      {data !== undefined ? (
-        <ChangeDifference data={data} valueChange={valueChange} />
+      {data !== undefined && encoding !== null ? (
+        <ChangeDifference data={data} encoding={encoding} valueChange={valueChange} />
       ) : error === null ? (
         <Skeleton className="h-24" />
       ) : (['UNKNOWN_CHANGE', 'UNKNOWN_CLUSTER', 'FORBIDDEN'] as const).some((code) =>

@@ -7,6 +7,7 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { OldNew } from '@/components/ui/change-row';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ChangeResponse, NodeImage } from '@/lib/api/changes';
+import type { Encoding } from '@/lib/base/encodings';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { valuePreview, type ValuePreview } from '@/lib/data/formats/change-preview';
 import { ImagePair } from './image-pair';
@@ -16,17 +17,19 @@ import { isApplied, useGapText } from './use-change-words';
 
 export interface ChangeDifferenceProps {
   readonly data: ChangeResponse;
+  /** The encoding that is declared for the change's path. */
+  readonly encoding: Encoding;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
 const noteClass = 'rounded-base bg-warn-soft px-3 py-2 text-warn-text';
 
 /** Shows the state before and after a change, and what the history does not know about it. */
-export function ChangeDifference({ data, valueChange }: ChangeDifferenceProps) {
+export function ChangeDifference({ data, encoding, valueChange }: ChangeDifferenceProps) {
   const t = useTranslations();
   const gapText = useGapText();
   const { change, before, after } = data;
-  const field = useMemo(() => changedField(before, after), [before, after]);
+  const field = useMemo(() => changedField(before, after, encoding), [before, after, encoding]);
   if (change.kind === 'gap') return <p className={noteClass}>{gapText(change)}</p>;
   const limits = change.kind === 'quota' && change.outcome === 'done' ? limitsBetween(before, after) : [];
   const merged = change.recorded?.thinned ?? 0;
@@ -43,7 +46,7 @@ export function ChangeDifference({ data, valueChange }: ChangeDifferenceProps) {
       {limits.length > 0 ? (
         limits.map((limit) => <QuotaLimit key={limit.field} {...limit} />)
       ) : (
-        <Images data={data} valueChange={valueChange} />
+        <Images data={data} encoding={encoding} valueChange={valueChange} />
       )}
     </>
   );
@@ -52,12 +55,16 @@ export function ChangeDifference({ data, valueChange }: ChangeDifferenceProps) {
 const fieldCharactersMax = 65_536;
 
 /** Two long lines of JSON hide their difference, so it is also named. */
-function changedField(before: NodeImage | null, after: NodeImage | null): ValuePreview | null {
+function changedField(
+  before: NodeImage | null,
+  after: NodeImage | null,
+  encoding: Encoding,
+): ValuePreview | null {
   const old = before?.data;
   const now = after?.data;
   if (!old || !now || Math.max(old.length, now.length) > fieldCharactersMax) return null;
   // The line diff names the fields itself.
-  return linesOf(before, after) === null ? valuePreview(fromBase64(old), fromBase64(now)) : null;
+  return linesOf(before, after) === null ? valuePreview(fromBase64(old), fromBase64(now), encoding) : null;
 }
 
 const needsEditor = (bytes: Uint8Array): boolean => bytes.length > previewBytes || bytes.includes(10);
@@ -70,7 +77,7 @@ function linesOf(before: NodeImage | null, after: NodeImage | null) {
   return needsEditor(bytes.before) || needsEditor(bytes.after) ? bytes : null;
 }
 
-function Images({ data, valueChange: Value }: ChangeDifferenceProps) {
+function Images({ data, encoding, valueChange: Value }: ChangeDifferenceProps) {
   const t = useTranslations('journal');
   const unknown = useTranslations('changes.detail.unknown');
   const { before, after, change } = data;
@@ -85,10 +92,13 @@ function Images({ data, valueChange: Value }: ChangeDifferenceProps) {
   if (isAcl && before?.acl && after?.acl) return <AclChange before={before} after={after} />;
   return (
     <>
-      {lines !== null && <Value {...lines} beforeLabel={t('before')} afterLabel={t('after')} />}
+      {lines !== null && (
+        <Value {...lines} encoding={encoding} beforeLabel={t('before')} afterLabel={t('after')} />
+      )}
       <ImagePair
         before={before}
         after={after}
+        encoding={encoding}
         withValue={lines === null && !isAcl}
         fallback={{
           before: isRecreated

@@ -6,6 +6,7 @@ import { wordMarks } from '@/components/ui/marked-words';
 import { Bytes } from '@/components/ui/values';
 import { permissionLetters } from '@/lib/api/acl-rules';
 import type { NodeImage } from '@/lib/api/changes';
+import { encodingName, type Encoding } from '@/lib/base/encodings';
 import { textDiff } from '@/lib/base/text-diff';
 import { previewOf, type Preview } from './preview';
 import { hasSameValue } from './same-value';
@@ -13,6 +14,7 @@ import { hasSameValue } from './same-value';
 export interface ImagePairProps {
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
+  readonly encoding: Encoding;
   /** The placeholder text for a missing side. */
   readonly fallback: { readonly before: string; readonly after: string };
   /** False if the values are shown elsewhere. */
@@ -20,11 +22,12 @@ export interface ImagePairProps {
 }
 
 /** Shows the value and ACL before and after a change, side by side if there is room. */
-export function ImagePair({ before, after, fallback, withValue = true }: ImagePairProps) {
+export function ImagePair({ before, after, encoding, fallback, withValue = true }: ImagePairProps) {
+  const shared = { encoding, withValue };
   return (
     <div className="grid gap-3 md:grid-cols-2">
-      <Side side="before" image={before} other={after} fallback={fallback.before} withValue={withValue} />
-      <Side side="after" image={after} other={before} fallback={fallback.after} withValue={withValue} />
+      <Side side="before" image={before} other={after} fallback={fallback.before} {...shared} />
+      <Side side="after" image={after} other={before} fallback={fallback.after} {...shared} />
     </div>
   );
 }
@@ -33,12 +36,18 @@ interface SideProps {
   readonly side: 'before' | 'after';
   readonly image: NodeImage | null;
   readonly other: NodeImage | null;
+  readonly encoding: Encoding;
   readonly fallback: string;
   readonly withValue: boolean;
 }
 
-function Side({ side, image, other, fallback, withValue }: SideProps) {
+function Side({ side, image, other, encoding, fallback, withValue }: SideProps) {
   const t = useTranslations('journal');
+  const isNamed =
+    withValue &&
+    encoding !== 'utf-8' &&
+    Boolean(image?.data) &&
+    previewOf(image!.data!, encoding).kind === 'text';
   const sameValue = image !== null && other !== null && hasSameValue(image, other);
   return (
     <section className="min-w-0">
@@ -50,9 +59,10 @@ function Side({ side, image, other, fallback, withValue }: SideProps) {
           <p className="flex flex-wrap gap-x-3 border-b border-line bg-sunken px-2 py-1 text-xs text-ink-2">
             <Bytes value={image.dataLength} />
             {image.version !== null && <span>{t('version', { version: String(image.version) })}</span>}
+            {isNamed && <span>{encodingName(encoding)}</span>}
             {sameValue && <span>{t('sameValue')}</span>}
           </p>
-          {withValue && <Value side={side} image={image} other={other} />}
+          {withValue && <Value side={side} image={image} other={other} encoding={encoding} />}
           <AclLines image={image} />
         </div>
       )}
@@ -61,8 +71,7 @@ function Side({ side, image, other, fallback, withValue }: SideProps) {
 }
 
 /** Marks the words that the other side lacks, if both are whole texts. */
-function markedText(side: SideProps['side'], own: Preview, otherData: string | null): ReactNode {
-  const other = otherData === null ? null : previewOf(otherData);
+function markedText(side: SideProps['side'], own: Preview, other: Preview | null): ReactNode {
   if (other === null || [own, other].some(({ kind, more }) => kind === 'hex' || more > 0)) return own.text;
   const ranges =
     side === 'before'
@@ -79,11 +88,22 @@ function markedText(side: SideProps['side'], own: Preview, otherData: string | n
   return [...marked, own.text.slice(ranges.at(-1)?.[1] ?? 0)];
 }
 
-function Value({ side, image, other }: Pick<SideProps, 'side' | 'other'> & { readonly image: NodeImage }) {
+function Value({
+  side,
+  image,
+  other,
+  encoding,
+}: Pick<SideProps, 'side' | 'other' | 'encoding'> & { readonly image: NodeImage }) {
   const t = useTranslations('journal');
-  const preview = useMemo(() => (image.data === null ? null : previewOf(image.data)), [image.data]);
+  const preview = useMemo(
+    () => (image.data === null ? null : previewOf(image.data, encoding)),
+    [image.data, encoding],
+  );
   const otherData = other?.data ?? null;
-  const text = useMemo(() => preview && markedText(side, preview, otherData), [side, preview, otherData]);
+  const text = useMemo(
+    () => preview && markedText(side, preview, otherData === null ? null : previewOf(otherData, encoding)),
+    [side, preview, otherData, encoding],
+  );
   if (preview === null) {
     const note = image.dataOmitted === null ? t('nullValue') : t(`omitted.${image.dataOmitted}`);
     return (

@@ -18,11 +18,14 @@ import { useToast } from '@/components/ui/toast';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ChangeResponse, ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
+import { decodeAs } from '@/lib/base/decode-text';
+import type { Encoding } from '@/lib/base/encodings';
 import { intendedShape } from '@/lib/data/formats/shape';
-import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRestoreDeleted } from '@/lib/queries/deleted-subtree';
+import { useShownEncoding } from '@/lib/queries/encodings';
 import { undoCommands } from '@/lib/shell/changes';
 import { ChangeFacts } from './change-facts';
 import { ChangeMenu } from './change-menu';
@@ -47,11 +50,11 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
   const common = useTranslations('common');
   const view = useCluster(cluster);
   const mayChange = view?.refusesChanges === null;
-  const { query, data, offer, ofSession } = useDetails(cluster, id, mayChange);
+  const { query, data, offer, ofSession, encoding } = useDetails(cluster, id, mayChange);
   const undo = useDirectUndo(cluster, onClose);
   const plan = usePlan(mayChange, onClose);
   const direct = offer?.kind === 'direct' ? data : undefined;
-  const advice = useUndoAdvice(cluster, direct);
+  const advice = useUndoAdvice(cluster, direct, encoding);
   const { reason, setReason } = undo;
   const isReasonRequired = view?.requireReason ?? false;
   const isReady = !reasonMissing(isReasonRequired, reason);
@@ -108,7 +111,7 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
           query.error === null && <Skeleton className="h-64" />
         ) : (
           <ShowsDetails value>
-            <ChangeFacts cluster={cluster} data={data} valueChange={valueChange} />
+            <ChangeFacts cluster={cluster} data={data} encoding={encoding} valueChange={valueChange} />
             <UndoFacts data={data} offer={offer} />
           </ShowsDetails>
         )}
@@ -117,13 +120,13 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
   );
 }
 
-function useUndoAdvice(cluster: string, data: ChangeResponse | undefined) {
+function useUndoAdvice(cluster: string, data: ChangeResponse | undefined, encoding: Encoding) {
   const op = data?.undo.does;
   const path = data?.change.path ?? '';
   const { acl, data: value } = data?.before ?? {};
   const text = useMemo(
-    () => (op === 'set' || op === 'create') && value && decodeText(fromBase64(value)),
-    [op, value],
+    () => (op === 'set' || op === 'create') && value && decodeAs(fromBase64(value), encoding),
+    [op, value, encoding],
   );
   return useAdvice(
     cluster,
@@ -137,9 +140,10 @@ function useDetails(cluster: string, id: number, mayChange: boolean) {
   const query = useChange(cluster, id);
   const deleted = useRestoreDeleted(cluster, query.data?.change);
   const ofSession = useSessionChanges(cluster, query.data?.change);
-  const data = deleted === undefined || ofSession.isLoading ? undefined : query.data;
+  const encoding = useShownEncoding(cluster, query.data?.change.path ?? '/');
+  const data = deleted === undefined || ofSession.isLoading || encoding === null ? undefined : query.data;
   const offer = data !== undefined && mayChange ? undoOfferOf(data, deleted ?? null) : null;
-  return { query, data, offer, ofSession: ofSession.data };
+  return { query, data, offer, ofSession: ofSession.data, encoding: encoding ?? 'utf-8' };
 }
 
 function useDirectUndo(cluster: string, onDone: () => void) {

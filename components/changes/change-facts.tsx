@@ -12,6 +12,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
 import { CopyId } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow } from '@/lib/api/changes';
+import type { Encoding } from '@/lib/base/encodings';
 import { useApprovalRequests } from '@/lib/queries/approvals';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
@@ -19,10 +20,11 @@ import { pagePaths } from '@/lib/queries/paths';
 export interface ChangeFactsProps {
   readonly cluster: string;
   readonly data: ChangeResponse;
+  readonly encoding: Encoding;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
+export function ChangeFacts({ cluster, data, encoding, valueChange }: ChangeFactsProps) {
   const t = useTranslations('journal');
   const status = useTranslations('changes.status');
   const { change } = data;
@@ -55,7 +57,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
           </Fact>
         )}
       </dl>
-      <ChangeDifference data={data} valueChange={valueChange} />
+      <ChangeDifference data={data} encoding={encoding} valueChange={valueChange} />
     </>
   );
 }

@@ -3,7 +3,8 @@
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
-import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import { decodeAs } from '@/lib/base/decode-text';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { readNode } from '@/lib/queries/znodes';
 
@@ -14,11 +15,11 @@ export function useCopyValue(cluster: string): (path: string) => void {
   const at = usePointInTime()?.at;
   const id = 'copy-value';
   const copy = async (path: string): Promise<void> => {
-    const { data, dataOmitted } = await readNode(cluster, path, { full: true, at });
+    const { data, dataOmitted, encoding } = await readNode(cluster, path, { full: true, at });
     if (dataOmitted !== null)
       return toast({ id, title: t(dataOmitted === 'masked' ? 'masked' : 'unreadable') });
     if (data === null || data === '') return toast({ id, title: t('empty') });
-    const text = decodeText(fromBase64(data));
+    const text = decodeAs(fromBase64(data), encoding);
     // Clipboards cut text at a zero byte.
     const isText = text !== null && !text.includes('\0');
     if (!(await copyText(isText ? text : data))) return toast({ id, tone: 'danger', title: t('failed') });

@@ -119,7 +119,8 @@ export function useShownNode(cluster: string, path: string): ShownNode {
     setLast(keys.length === 0 ? undefined : { ...last, acl: null });
   const drafted = useMemo(() => {
     const record = gone && draft !== undefined ? drafts.read(draft) : null;
-    return isValueRecord(record) ? { ...record.znode, data: record.base.content } : undefined;
+    if (!isValueRecord(record)) return undefined;
+    return { ...record.znode, encoding: record.znode.encoding ?? 'utf-8', data: record.base.content };
   }, [gone, draft]);
   const read = current ?? (last?.path === path ? last : undefined);
   // A deleted znode's omitted value can no longer be revealed or loaded, so the copy in its draft is used instead.

@@ -13,6 +13,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ChangeResponse } from '@/lib/api/changes';
 import { useChange } from '@/lib/queries/changes';
+import { useShownEncoding } from '@/lib/queries/encodings';
 
 export interface DifferenceDialogProps {
   readonly cluster: string;
@@ -57,6 +58,7 @@ export function DifferenceDialog({
   const to = useChange(cluster, last);
   const error = from.error ?? to.error;
   const path = to.data?.change.path;
+  const encoding = useShownEncoding(cluster, path ?? '/');
   return (
     <Dialog
       open
@@ -84,7 +86,7 @@ export function DifferenceDialog({
       <div className="flex flex-col gap-3">
         {error !== null ? (
           <ErrorNote error={error} onRetry={() => void Promise.all([from.refetch(), to.refetch()])} />
-        ) : from.data === undefined || to.data === undefined ? (
+        ) : from.data === undefined || to.data === undefined || encoding === null ? (
           <Skeleton className="h-40" />
         ) : (
           <>
@@ -94,7 +96,11 @@ export function DifferenceDialog({
                 to: clock(to.data.change.at),
               })}
             </p>
-            <ChangeDifference data={asOneChange(from.data, to.data)} valueChange={valueChange} />
+            <ChangeDifference
+              data={asOneChange(from.data, to.data)}
+              encoding={encoding}
+              valueChange={valueChange}
+            />
           </>
         )}
       </div>

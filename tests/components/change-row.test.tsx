@@ -120,7 +120,7 @@ test.each([
       certainty: certaintyOf([]),
       undo: { does: null, block: null, loses: [] },
     };
-    const text = renderedText(<ChangeDifference data={data} valueChange={() => null} />);
+    const text = renderedText(<ChangeDifference data={data} encoding="utf-8" valueChange={() => null} />);
     expect(text).toContain(expected);
     expect(text).toContain('1 more write happened in quick succession');
   },

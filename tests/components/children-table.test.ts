@@ -20,6 +20,7 @@ function nodeOf(value: Stored, more: Partial<NodeResponse> = {}, stat: Partial<S
     dataOmitted: null,
     masked: false,
     protobuf: null,
+    encoding: 'utf-8',
     stat: { czxid: '0x1', version: 0, dataLength: bytes?.length ?? 0, numChildren: 0, ...stat },
     ...more,
   } as NodeResponse;
@@ -73,7 +74,9 @@ test.each<[string, NodeResponse, string, boolean]>([
   ['a final line break', nodeOf('a\n'), 'text', false],
   ['a byte order mark', nodeOf('\uFEFFa'), 'text', false],
   ['a long line', nodeOf('a '.repeat(300)), 'text', false],
-  ['invalid UTF-8', nodeOf(Buffer.from([0xff])), 'binary', false],
+  ['invalid UTF-8', nodeOf(Buffer.from([0xff])), 'undecoded', false],
+  ['declared GBK', nodeOf(Buffer.from('b6a9b5a5', 'hex'), { encoding: 'gbk' }), 'text', true],
+  ['invalid GBK', nodeOf('订', { encoding: 'gbk' }), 'undecoded', false],
   ['control characters', nodeOf('\0\x01'), 'binary', false],
   ['a masked value', nodeOf(null, { dataOmitted: 'masked', masked: true }), 'masked', false],
   ['an empty masked value', nodeOf('', { masked: true }), 'empty', false],

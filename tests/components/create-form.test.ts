@@ -11,6 +11,7 @@ import {
   targetPath,
 } from '@/components/node/dialogs/create-form';
 import { presets } from '@/lib/api/acl-rules';
+import { utf8Codec } from '@/lib/data/values/text-codec';
 
 describe('the create form', () => {
   test('requires a name unless the znode is sequential', () => {
@@ -74,17 +75,23 @@ describe('the create form', () => {
 
   test('sends a TTL in milliseconds, whatever the unit', () => {
     const form = { ...emptyForm, name: 'x', mode: 'persistentWithTtl', ttl: '90' } as const;
-    expect(createRequestOf('/', { ...form, ttlUnit: 'seconds' }, false, []).ttlMs).toBe(90_000);
-    expect(createRequestOf('/', { ...form, ttlUnit: 'days' }, false, []).ttlMs).toBe(90 * 86_400_000);
-    expect(createRequestOf('/', { ...form, mode: 'container' }, false, []).ttlMs).toBeNull();
+    expect(createRequestOf('/', { ...form, ttlUnit: 'seconds' }, false, [], utf8Codec).ttlMs).toBe(90_000);
+    expect(createRequestOf('/', { ...form, ttlUnit: 'days' }, false, [], utf8Codec).ttlMs).toBe(
+      90 * 86_400_000,
+    );
+    expect(createRequestOf('/', { ...form, mode: 'container' }, false, [], utf8Codec).ttlMs).toBeNull();
   });
 
   test('sends null, empty and binary values unchanged', () => {
     const form = { ...emptyForm, name: 'x' };
-    expect(createRequestOf('/', { ...form, notation: 'null' }, false, []).data).toBeNull();
-    expect(createRequestOf('/', form, false, []).data).toBe('');
-    expect(createRequestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false, []).data).toBe('/wA=');
-    expect(createRequestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false, []).data).toBe('/wA=');
+    expect(createRequestOf('/', { ...form, notation: 'null' }, false, [], utf8Codec).data).toBeNull();
+    expect(createRequestOf('/', form, false, [], utf8Codec).data).toBe('');
+    expect(createRequestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false, [], utf8Codec).data).toBe(
+      '/wA=',
+    );
+    expect(
+      createRequestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false, [], utf8Codec).data,
+    ).toBe('/wA=');
     expect(isValid(validateCreateForm('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
   });
 });

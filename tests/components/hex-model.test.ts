@@ -16,13 +16,14 @@ import {
   type HexState,
 } from '@/components/node/value/hex/hex-model';
 import type { KeyPress } from '@/components/ui/shortcuts';
+import { utf8Codec } from '@/lib/data/values/text-codec';
 
 const layout = { perRow: 16, pageRows: 4 };
 const of = (...bytes: number[]): HexState => hexState(Uint8Array.from(bytes));
 const bytesOf = (state: HexState): number[] => [...state.bytes];
 const keys = (state: HexState, ...presses: (string | KeyPress)[]): HexState =>
   presses.reduce<HexState>((now, press) => {
-    const step = stepFor(typeof press === 'string' ? { key: press } : press, now, layout, false);
+    const step = stepFor(typeof press === 'string' ? { key: press } : press, now, layout, false, utf8Codec);
     return step !== null && 'state' in step ? step.state : now;
   }, state);
 
@@ -70,20 +71,22 @@ describe('editing bytes', () => {
     const full = moveCursor(hexState(new Uint8Array(hexBytesMax)), hexBytesMax, false);
     expect(typeDigit(full, 1)).toBeNull();
     expect(writeBytesAtCursor({ ...full, insert: true }, Uint8Array.of(1))).toBeNull();
-    expect(stepFor({ key: '1' }, full, layout, false)).toEqual({ tooMany: true });
+    expect(stepFor({ key: '1' }, full, layout, false, utf8Codec)).toEqual({ tooMany: true });
   });
 
   test('read-only mode allows navigation but no edits', () => {
     for (const key of ['a', 'Delete', 'Backspace', 'Insert']) {
-      expect(stepFor({ key }, of(1, 2), layout, true)).toBeNull();
+      expect(stepFor({ key }, of(1, 2), layout, true, utf8Codec)).toBeNull();
     }
-    expect(stepFor({ key: 'ArrowRight' }, of(1, 2), layout, true)).toMatchObject({ state: { cursor: 1 } });
+    expect(stepFor({ key: 'ArrowRight' }, of(1, 2), layout, true, utf8Codec)).toMatchObject({
+      state: { cursor: 1 },
+    });
   });
 
   test('bytes per row depend on the width, and navigation keys follow the rows', () => {
     expect([1_200, 624, 623, 390, 360, 359, 0].map(bytesPerRow)).toEqual([16, 16, 8, 8, 8, 4, 4]);
     const inMiddle = moveCursor(hexState(new Uint8Array(100)), 42, false);
-    const at = (key: string) => stepFor({ key }, inMiddle, { perRow: 8, pageRows: 3 }, true);
+    const at = (key: string) => stepFor({ key }, inMiddle, { perRow: 8, pageRows: 3 }, true, utf8Codec);
     expect(at('ArrowDown')).toMatchObject({ state: { cursor: 50 } });
     expect(at('PageUp')).toMatchObject({ state: { cursor: 18 } });
     expect(at('Home')).toMatchObject({ state: { cursor: 40 } });

@@ -1,7 +1,9 @@
 import { listedValueBytesMax } from '@/lib/api/limits';
 import type { ListedValue, NodeResponse } from '@/lib/api/znodes';
+import { textIn } from '@/lib/base/decode-text';
+import { keepsAscii, type Encoding } from '@/lib/base/encodings';
 import { isReadable } from '@/lib/base/readable';
-import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import { fromBase64, startsWithUtf16Mark } from '@/lib/data/values/bytes';
 import type { RowStat } from '@/lib/queries/row-stats';
 import { isPlainText, shapeOf } from '../value/open-value';
 import type { ValueRecord } from '../value/value-record';
@@ -10,6 +12,7 @@ import type { ValueRecord } from '../value/value-record';
 
 export type CellValue =
   | { readonly kind: 'loading' | 'unknown' | 'noAuth' | 'masked' | 'large' | 'binary' | 'null' | 'empty' }
+  | { readonly kind: 'undecoded'; readonly encoding: Encoding }
   | { readonly kind: 'text'; readonly text: string };
 
 const inPlaceCharactersMax = 500;
@@ -34,13 +37,18 @@ export function previewLine(text: string): string {
 }
 
 /** Returns null for binary data. */
-function textOf(base64: string | null): string | null {
-  const text = decodeText(fromBase64(base64 ?? ''));
-  return text !== null && isReadable(text) ? text : null;
-}
+const textOf = (base64: string | null, { encoding }: NodeResponse): string | null =>
+  textIn(fromBase64(base64 ?? ''), encoding);
 
 function ofText(text: string | null): CellValue {
   return text === null ? { kind: 'binary' } : text === '' ? { kind: 'empty' } : { kind: 'text', text };
+}
+
+function ofStored(data: string, node: NodeResponse): CellValue {
+  const text = textOf(data, node);
+  // Without control bytes, it may well be text in another encoding.
+  const mayBeText = text === null && (isReadable(atob(data)) || startsWithUtf16Mark(fromBase64(data)));
+  return mayBeText ? { kind: 'undecoded', encoding: node.encoding } : ofText(text);
 }
 
 const isBytes = ({ draft: { shape } }: ValueRecord): boolean => shape === 'hex' || shape === 'base64';
@@ -59,7 +67,7 @@ export function cellValueOf(
   if (node === null) return { kind: fault?.code === 'NO_AUTH' ? 'noAuth' : 'unknown' };
   if (node.dataOmitted !== null)
     return { kind: node.dataOmitted === 'tooLarge' ? 'large' : node.dataOmitted };
-  if (record === null) return node.data === null ? { kind: 'null' } : ofText(textOf(node.data));
+  if (record === null) return node.data === null ? { kind: 'null' } : ofStored(node.data, node);
   if (node.masked || record.znode.masked) return { kind: 'masked' };
   return record.draft.toNull ? { kind: 'null' } : ofText(isBytes(record) ? null : record.draft.text);
 }
@@ -67,12 +75,14 @@ export function cellValueOf(
 /** Returns the text to edit in the cell, or null if the value needs the editor. */
 export function inPlaceText(node: NodeResponse, record: ValueRecord | null): string | null {
   if (node.dataOmitted !== null || node.masked || node.protobuf !== null) return null;
-  const stored = textOf(record === null ? node.data : record.base.content);
+  // Most packed values are also valid UTF-16, and only the editor recognizes them.
+  if (!keepsAscii(node.encoding)) return null;
+  const stored = textOf(record === null ? node.data : record.base.content, node);
   if (stored === null || !isShortLine(stored)) return null;
   if (record === null) return stored;
   const { text, form, toNull, style } = record.draft;
   const isAsTyped =
-    form === 'utf-8' && style === false && !toNull && !isBytes(record) && !record.znode.masked;
+    form === node.encoding && style === false && !toNull && !isBytes(record) && !record.znode.masked;
   return isAsTyped && isShortLine(text) ? text : null;
 }
 
@@ -84,7 +94,7 @@ export function recordWith(
 ): ValueRecord | null {
   const { data, ...znode } = node;
   const base = earlier?.base ?? { czxid: node.stat.czxid, version: node.stat.version, content: data };
-  const stored = textOf(base.content) ?? '';
+  const stored = textOf(base.content, node) ?? '';
   if (text === stored) return null;
   const draft = earlier?.draft ?? {
     // Without `raw`, the editor would decode a stored text that looks like Base64 when it opens this draft.
@@ -94,7 +104,7 @@ export function recordWith(
     marked: false,
     toNull: false,
     started: base.content === null,
-    form: 'utf-8',
+    form: node.encoding,
     style: false,
   };
   return { base, draft: { ...draft, text }, znode };

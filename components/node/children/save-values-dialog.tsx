@@ -46,9 +46,9 @@ export function SaveValuesDialog(props: SaveValuesProps) {
   const changes = values.flatMap(({ key, summary: value }) =>
     value === null ? [] : { op: 'set' as const, paths: [nodeName(key.path)], value },
   );
-  const causes = excluded.map(({ key, cause }) => ({
+  const causes = excluded.map(({ key, cause, lacked }) => ({
     path: nodeName(key.path),
-    note: t(`causes.${cause}`, { max: String(setValuesMax) }),
+    note: lacked ? all('node.encoding.lacked', lacked) : t(`causes.${cause}`, { max: String(setValuesMax) }),
   }));
   return (
     <ReviewDialog

@@ -10,6 +10,7 @@ import { shortcutOf } from '@/components/ui/shortcuts';
 import { VisibleText } from '@/components/ui/visible-text';
 import { listedValueBytesMax } from '@/lib/api/limits';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { encodingName } from '@/lib/base/encodings';
 import { formatBytes } from '@/lib/base/format';
 import type { Drift } from '@/lib/data/editing/edit';
 import type { ValueRecord } from '../value/value-record';
@@ -28,7 +29,11 @@ export function ValueText({ value, bytes }: { readonly value: CellValue; readonl
         {(value.kind === 'masked' || value.kind === 'noAuth') && (
           <EyeOff aria-hidden size={12} className="shrink-0" />
         )}
-        <span className="truncate pr-0.5">{t(value.kind, { size: formatBytes(bytes, locale) })}</span>
+        <span className="truncate pr-0.5">
+          {value.kind === 'undecoded'
+            ? t('undecoded', { encoding: encodingName(value.encoding) })
+            : t(value.kind, { size: formatBytes(bytes, locale) })}
+        </span>
       </span>
     );
   const text = value.text.slice(0, listedValueBytesMax);

@@ -2,6 +2,7 @@ import type { ValueSummary } from '@/lib/api/advice';
 import { isApiError } from '@/lib/api/errors';
 import { setValuesMax } from '@/lib/api/limits';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { encodingName } from '@/lib/base/encodings';
 import { driftOf } from '@/lib/data/editing/edit';
 import { summarize } from '@/lib/data/editing/review/summary';
 import { decodeText } from '@/lib/data/values/bytes';
@@ -25,6 +26,8 @@ export interface ReviewedValue extends ValueReview {
 export interface ExcludedValue {
   readonly key: DraftKey;
   readonly cause: 'deleted' | 'unreadable' | 'masked' | 'denied' | 'notEncodable' | 'tooMany';
+  /** Set if the text cannot be encoded because of this character. */
+  readonly lacked?: { readonly encoding: string; readonly character: string };
 }
 
 export interface ValuesReview {
@@ -42,7 +45,7 @@ export interface ReviewSource {
 async function reviewOne(
   key: DraftKey,
   { store, read, mayEdit }: ReviewSource,
-): Promise<ReviewedValue | ExcludedValue['cause']> {
+): Promise<ReviewedValue | ExcludedValue | ExcludedValue['cause']> {
   if (!mayEdit(key.path)) return 'denied';
   let node: NodeResponse;
   try {
@@ -61,10 +64,17 @@ async function reviewOne(
   await session.follow(node, {}, record);
   const draft = session.get()!;
   const review = await reviewOf(draft, node);
-  if (review === null) return 'notEncodable';
+  if (review === null) {
+    const { encoding, lacked } = draft.open.codec;
+    const character = draft.open.form === encoding ? lacked(draft.text) : null;
+    if (character === null) return 'notEncodable';
+    return { key, cause: 'notEncodable', lacked: { encoding: encodingName(encoding), character } };
+  }
   const [before, after] = [draft.stored, review.edit.draft].map((value) => value && decodeText(value));
+  const { form, declared, layers } = draft.open;
+  // Any other value has its own section, which names its encoding.
   const isPlain =
-    draft.open.form === 'utf-8' && draft.open.layers.length === 0 && driftOf(draft, node.stat) === 'none';
+    form === 'utf-8' && declared === 'utf-8' && layers.length === 0 && driftOf(draft, node.stat) === 'none';
   const summary = isPlain && before && after && before !== after ? await summarize(before, after) : null;
   return {
     ...review,
@@ -78,10 +88,12 @@ async function reviewOne(
 export async function reviewValues(keys: readonly DraftKey[], source: ReviewSource): Promise<ValuesReview> {
   const results = await Promise.all(keys.slice(0, setValuesMax).map((key) => reviewOne(key, source)));
   return {
-    values: results.filter((result) => typeof result !== 'string'),
+    values: results.filter(
+      (result): result is ReviewedValue => typeof result !== 'string' && 'draft' in result,
+    ),
     excluded: keys.flatMap((key, index) => {
-      const cause = results[index] ?? 'tooMany';
-      return typeof cause === 'string' ? [{ key, cause }] : [];
+      const result = results[index] ?? 'tooMany';
+      return typeof result === 'string' ? [{ key, cause: result }] : 'cause' in result ? [result] : [];
     }),
   };
 }

@@ -7,6 +7,7 @@ import { ReviewDialog } from '@/components/review/review-dialog';
 import { useAdvice, type LoadedAdvice } from '@/components/review/use-advice';
 import { useDisplay } from '@/components/ui/display';
 import { presets } from '@/lib/api/acl-rules';
+import { encodingName } from '@/lib/base/encodings';
 import { formatNumber } from '@/lib/base/format';
 import { Field, Input } from '@/components/ui/input';
 import { RestoredNote } from '@/components/ui/restored-note';
@@ -61,7 +62,7 @@ export function CreateDialog(props: CreateDialogProps) {
   const path = lookupPath(parent, form);
   const advice = useCreateAdvice(cluster.id, path, form);
   const { shownAdvice, attempt, submit } = useConfirmation(state, advice, (named) => {
-    if (path !== null && isValid(faults)) create.mutate({ path, named });
+    if (path !== null && isValid(faults) && state.lacked === null) create.mutate({ path, named });
   });
   const cancel = (): void => {
     state.discard();
@@ -106,6 +107,7 @@ export function CreateDialog(props: CreateDialogProps) {
           <Note role="alert" tone="note" text={t('parentsUnnamed')} />
         )}
         <DataField {...state} faults={faults.data} />
+        {create.data === 'encodingUnnamed' && <Note role="alert" tone="note" text={t('encodingUnnamed')} />}
         <ModeField {...state} cluster={cluster} ttlFault={tried && faults.ttl} />
         {isModeRefused && <Note role="alert" text={t('persistentOnly')} />}
         <AclField
@@ -154,10 +156,11 @@ function useCreateAdvice(cluster: string, path: string | null, form: CreateForm)
   return useAdvice(cluster, path === null ? [] : [{ op: 'create', path, acl }], texts, true);
 }
 
-function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormState) {
+function commandsOf(parent: string, { form, parentAcl, missing, codec, lacked }: CreateFormState) {
   const acl = aclOf(form.acl, parentAcl);
-  if (acl === null || !isValid(validateCreateForm(parent, form))) return null;
-  return createCommands(createRequestOf(parent, form, false, acl), missing);
+  if (acl === null || codec === null || lacked !== null || !isValid(validateCreateForm(parent, form)))
+    return null;
+  return createCommands(createRequestOf(parent, form, false, acl, codec), missing);
 }
 
 /** Names the parents that will be created too. */
@@ -280,10 +283,14 @@ function DataField({
   set,
   faults,
   memoryOnly,
+  encoding,
+  lacked,
 }: CreateFormState & { readonly faults: ReturnType<typeof validateCreateForm>['data'] }) {
   const t = useTranslations('node.create');
   const value = useTranslations('node.value');
   const editing = useTranslations('editing');
+  const encodings = useTranslations('node.encoding');
+  const name = encoding === null || encoding === 'utf-8' ? null : encodingName(encoding);
   const labels = { null: t('dataNull'), text: t('dataText'), hex: t('dataHex'), base64: t('dataBase64') };
   const at = faults === null ? '' : String(faults.at + 1);
   return (
@@ -293,11 +300,13 @@ function DataField({
           label={t('data')}
           help={memoryOnly === null ? undefined : editing(`memoryOnly.${memoryOnly}`)}
           error={
-            faults === null
-              ? undefined
-              : faults.notation === 'hex'
-                ? value('faults.hex', { at })
-                : value('faults.base64', { at })
+            lacked !== null
+              ? encodings('lacked', { encoding: name ?? '', character: lacked })
+              : faults === null
+                ? undefined
+                : faults.notation === 'hex'
+                  ? value('faults.hex', { at })
+                  : value('faults.base64', { at })
           }
         >
           <ValueInput
@@ -307,6 +316,9 @@ function DataField({
             onChange={(data) => set({ data })}
           />
         </Field>
+      )}
+      {form.notation === 'text' && name !== null && (
+        <p className="text-xs text-ink-2">{encodings('written', { encoding: name })}</p>
       )}
       <Segmented<DataNotation>
         label={t('dataAs')}

@@ -1,8 +1,9 @@
 import { presetNames, presets, type PresetName } from '@/lib/api/acl-rules';
 import type { AclEntry } from '@/lib/api/common';
 import type { CreateMode, CreateNodeRequest, ParentAcl } from '@/lib/api/znodes';
+import type { TextCodec } from '@/lib/data/values/text-codec';
 import { joinPath, parentPath, pathError } from '@/lib/protocol/path';
-import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
+import { noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { intendedShape, type Shape } from '@/lib/data/formats/shape';
 import { ttlMsMax } from '@/lib/api/limits';
 import { createModes } from '@/lib/queries/create-modes';
@@ -132,7 +133,7 @@ export interface CreateFormErrors {
 export function validateCreateForm(parent: string, form: CreateForm): CreateFormErrors {
   const sequential = isSequential(form.mode);
   const ttl = Number(form.ttl);
-  const parsed = dataOf(form);
+  const parsed = parsedBytesOf(form);
   return {
     name: form.name === '' && !sequential ? 'empty' : lookupPath(parent, form) === null ? 'path' : null,
     ttl: hasTtl(form.mode) && !(/^\d+$/.test(form.ttl) && ttl >= 1 && ttl <= ttlMax(form.ttlUnit)),
@@ -147,29 +148,24 @@ export function isValid(faults: CreateFormErrors): boolean {
   return faults.name === null && !faults.ttl && faults.data === null;
 }
 
-/** Returns null for ZooKeeper's null data. */
-function dataOf(form: CreateForm): Parsed | null {
-  switch (form.notation) {
-    case 'null':
-      return null;
-    case 'text':
-      return { bytes: encodeText(form.data) };
-    case 'hex':
-      return parseHex(form.data);
-    case 'base64':
-      return parseBase64(form.data);
-  }
+/** Returns null for text, and for ZooKeeper's null data. */
+function parsedBytesOf({ notation, data }: CreateForm): Parsed | null {
+  return notation === 'hex' ? parseHex(data) : notation === 'base64' ? parseBase64(data) : null;
 }
 
-/** The form must be valid. */
+export const lackedIn = ({ notation, data }: CreateForm, codec: TextCodec): string | null =>
+  notation === 'text' ? codec.lacked(data) : null;
+
+/** The form must be valid, and the encoding must have all characters of its text. */
 export function createRequestOf(
   parent: string,
   form: CreateForm,
   parents: boolean,
   acl: readonly AclEntry[],
+  codec: TextCodec,
 ): CreateNodeRequest {
-  const parsed = dataOf(form);
-  const bytes = parsed === null ? null : 'bytes' in parsed ? parsed.bytes : noBytes;
+  const parsed = parsedBytesOf(form) ?? { bytes: form.notation === 'text' ? codec.encode(form.data)! : null };
+  const bytes = 'bytes' in parsed ? parsed.bytes : noBytes;
   return {
     path: targetPath(parent, form),
     data: bytes === null ? null : toBase64(bytes),

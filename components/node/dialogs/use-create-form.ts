@@ -4,8 +4,17 @@ import { useQuery } from '@tanstack/react-query';
 import { useDeferredValue, useEffect, useState } from 'react';
 import { useDraft } from '@/components/editing/use-draft';
 import type { ClusterInfo } from '@/lib/api/clusters';
+import { useCodec, useEncodingAt } from '@/lib/queries/encodings';
 import { createModesQuery, useMissingParents } from '@/lib/queries/znodes';
-import { ancestorOf, emptyForm, isCreateForm, lookupPath, unknownAcl, type CreateForm } from './create-form';
+import {
+  ancestorOf,
+  emptyForm,
+  isCreateForm,
+  lackedIn,
+  lookupPath,
+  unknownAcl,
+  type CreateForm,
+} from './create-form';
 
 export type CreateFormState = ReturnType<typeof useCreateForm>;
 
@@ -29,6 +38,8 @@ export function useCreateForm(cluster: ClusterInfo, parent: string, name: string
     ...createModesQuery(cluster.id, ancestor),
     enabled: name === '' || !lookup.isLoading,
   });
+  const encoding = useEncodingAt(cluster.id)?.(typedPath ?? parent) ?? null;
+  const codec = useCodec(encoding);
 
   // A value goes to browser storage only once the name is complete and its path is known to be unmasked. Until then it stays
   // in memory as a secret. A console without a login has no masks.
@@ -52,6 +63,9 @@ export function useCreateForm(cluster: ClusterInfo, parent: string, name: string
     missing,
     ancestor,
     modes,
+    encoding,
+    codec,
+    lacked: codec && lackedIn(form, codec),
     parentAcl: modes.isError ? unknownAcl : modes.data?.parentAcl,
     isRestored,
     memoryOnly: draft.memoryOnly === 'full' || masked === true || form.wasMasked ? draft.memoryOnly : null,

@@ -8,9 +8,12 @@ import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterInfo } from '@/lib/api/clusters';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
+import { encodingFinder } from '@/lib/data/values/encodings';
+import { codecOf } from '@/lib/data/values/text-codec';
+import { encodingsQuery } from '@/lib/queries/encodings';
 import { useSubmission } from '@/lib/queries/submission';
 import { createModesQuery, missingParentsQuery, useCreateNode } from '@/lib/queries/znodes';
-import { aclOf, ancestorOf, isSequential, createRequestOf, targetPath } from './create-form';
+import { aclOf, ancestorOf, isSequential, createRequestOf, lackedIn, targetPath } from './create-form';
 import type { CreateFormState } from './use-create-form';
 
 export interface CreateDialogProps {
@@ -54,7 +57,7 @@ export function useCreate(
     onCreated(path);
   };
   const create = useMutation({
-    // Enter can be faster than the form's lookups, and the parents or their ACL may have changed since them.
+    // Enter can be faster than the form's lookups, and the parents, their ACL or the encoding may have changed since them.
     mutationFn: async ({ path: lookupPath, named: namedParents }: Confirmation) => {
       const { missing } = await client.fetchQuery(missingParentsQuery(cluster.id, lookupPath));
       if (missing.some((path) => !namedParents.includes(path))) return 'parentsUnnamed';
@@ -65,7 +68,12 @@ export function useCreate(
       if (acl === null) return 'incomplete';
       const shown = ancestor === state.ancestor ? aclOf(form.acl, state.parentAcl) : null;
       if (shown !== null && !sameAcl(shown, acl)) return 'aclChanged';
-      const request = createRequestOf(parent, form, missing.length > 0, acl);
+      const { paths } = await client.fetchQuery({ ...encodingsQuery(cluster.id), staleTime: 0 });
+      const codec = await codecOf(encodingFinder(paths)(lookupPath));
+      const hasText = form.notation === 'text' && form.data !== '';
+      if (hasText && codec.encoding !== (state.encoding ?? 'utf-8')) return 'encodingUnnamed';
+      if (lackedIn(form, codec) !== null) return 'incomplete';
+      const request = createRequestOf(parent, form, missing.length > 0, acl, codec);
       if (submission.mode === 'direct')
         return direct.mutateAsync({ ...request, parentsBelow: ancestor, reason });
       await submission.submit({ op: 'create', path: request.path, data: request.data, acl: request.acl });

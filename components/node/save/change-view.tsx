@@ -5,21 +5,19 @@ import { useTranslations } from 'use-intl';
 import { ChangedFields } from '@/components/review/changed-fields';
 import { Detail, ShowsDetails } from '@/components/ui/detail';
 import { useDisplay } from '@/components/ui/display';
+import type { ValueChangeProps } from '@/components/ui/value-change';
 import type { ValueSummary } from '@/lib/api/advice';
 import { nullAfterReport, runWithLoadRetry } from '@/lib/base/failed-loads';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
 import { openValue, type OpenValueOptions, type OpenValue, type Shape } from '../value/open-value';
+import { EncodingLine } from './encoding-line';
 
 const autoDetect: OpenValueOptions = {};
 const spanShownBytes = 128;
 
-export interface ChangeViewProps {
-  readonly before: Uint8Array | null;
-  readonly after: Uint8Array | null;
-  readonly beforeLabel: string;
-  readonly afterLabel: string;
+export interface ChangeViewProps extends ValueChangeProps {
   /** Null derives the shape from the values. */
   readonly shape: Shape | null;
   /** How to decode both values. By default the format is detected. */
@@ -34,6 +32,8 @@ export function ChangeView({
   afterLabel,
   shape: asked,
   how = autoDetect,
+  encoding = how.encoding,
+  beforeEncoding = encoding,
 }: ChangeViewProps) {
   const t = useTranslations('node.save');
   const { locale } = useDisplay();
@@ -42,13 +42,18 @@ export function ChangeView({
   useEffect(() => {
     let stale = false;
     const cancel = runWithLoadRetry(() =>
-      reviewOf(before ?? noBytes, after ?? noBytes, asked, how).then((found) => stale || setReview(found)),
+      Promise.all([
+        openValue(before ?? noBytes, { ...how, encoding: beforeEncoding }),
+        openValue(after ?? noBytes, { ...how, encoding }),
+      ])
+        .then(([old, now]) => reviewOf({ before: old, after: now }, asked))
+        .then((found) => stale || setReview(found)),
     );
     return () => {
       cancel();
       stale = true;
     };
-  }, [before, after, asked, how]);
+  }, [before, after, asked, how, encoding, beforeEncoding]);
   if (review === null) return null;
   const size = (bytes: Uint8Array): string => formatBytes(bytes.length, locale);
   const sizes =
@@ -66,6 +71,7 @@ export function ChangeView({
   return (
     <div className="flex flex-col gap-2">
       {hasLines && <ChangedFields {...fields} />}
+      <EncodingLine before={before && review.opened.before} after={after && review.opened.after} />
       <Detail unless={!hasLines || fields.isPartial}>
         <p data-wide className="tnum text-sm text-ink-2">
           {sameBytes(before, after) ? t('same') : sizes}
@@ -106,27 +112,21 @@ export function ChangeView({
 }
 
 interface Review {
+  readonly opened: { before: OpenValue; after: OpenValue };
   readonly shape: Shape;
   readonly texts: { before: string; after: string } | null;
   readonly fields: ValueSummary | null;
 }
 
-async function reviewOf(
-  before: Uint8Array,
-  after: Uint8Array,
-  asked: Shape | null,
-  how: OpenValueOptions,
-): Promise<Review> {
-  const [old, now] = await Promise.all([openValue(before, how), openValue(after, how)]);
-  const opened = { before: old, after: now };
+async function reviewOf(opened: Review['opened'], asked: Shape | null): Promise<Review> {
   const shape = asked ?? shapeOf(opened);
   const texts = textsOf(opened, shape);
-  if (texts === null || texts.before === texts.after) return { shape, texts, fields: null };
+  if (texts === null || texts.before === texts.after) return { opened, shape, texts, fields: null };
   const fields = await import('@/lib/data/editing/review/summary')
     .then(({ summarize }) => summarize(texts.before, texts.after, shape))
     // The diff is complete without the list.
     .catch(nullAfterReport);
-  return { shape, texts, fields };
+  return { opened, shape, texts, fields };
 }
 
 /** Returns hex if either value is not text. */

@@ -16,15 +16,12 @@ export type Value = Uint8Array | null;
 
 /** Returns the merger for these three values. It merges their decoded content, and encodes and packs the result again. */
 export async function valueMerger(values: Sides<Value>, how: OpenValueOptions): Promise<Merger<Value>> {
-  const base = await openValue(values.base ?? noBytes, how);
-  const open = async (value: Value): Promise<OpenValue> => {
-    const detected = await openValue(value ?? noBytes, how);
-    // An edit can change which encoding is detected. If the base's encoding decodes the same text, that encoding is kept.
-    const isLikeBase =
-      detected.form !== base.form && detected.text !== null && base.decode(detected.inner) === detected.text;
-    return isLikeBase ? { ...detected, form: base.form, encode: base.encode } : detected;
+  const open = (value: Value): Promise<OpenValue> => openValue(value ?? noBytes, how);
+  const opened = {
+    base: await open(values.base),
+    mine: await open(values.mine),
+    theirs: await open(values.theirs),
   };
-  const opened = { base, mine: await open(values.mine), theirs: await open(values.theirs) };
   const merge = (sides: Sides<Value>, resolve: Resolve): Value => {
     const inner = sides.mine === null || sides.theirs === null ? null : mergeContent(opened, resolve);
     const packing = changedSide(mapSides(opened, ({ layers }) => layers.join())) ?? 'theirs';

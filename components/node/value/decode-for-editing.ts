@@ -1,12 +1,15 @@
+import type { Encoding } from '@/lib/base/encodings';
 import {
   encoderOf,
   encodingErrorOf,
+  encodingInside,
   formsOf,
   readValue,
   textAs,
   type ReadValueOptions,
 } from '@/lib/data/values/read';
-import type { Packing, ValueForm } from '@/lib/data/values/decoded-value';
+import { isEncoding, type Packing, type ValueForm } from '@/lib/data/values/decoded-value';
+import { codecOf, type TextCodec } from '@/lib/data/values/text-codec';
 import { packerOf } from '@/lib/data/values/unpack';
 
 /** A value unpacked and decoded for display. */
@@ -18,6 +21,12 @@ export interface EditableDecoding {
   /** Null if the bytes match no known form. They can then be shown only as hex or base64. */
   readonly form: ValueForm | null;
   readonly text: string | null;
+  /** The bytes are in no known format, and not text in their encoding. */
+  readonly isUndecoded: boolean;
+  /** The encoding of text inside the layers, unless the user chooses another. */
+  readonly declared: Encoding;
+  /** For the chosen encoding, or else the declared one. */
+  readonly codec: TextCodec;
   /** The packing that the magic bytes indicate, if unpacking failed. */
   readonly stuck: Packing | null;
   /** The binary forms that could be chosen instead. */
@@ -36,14 +45,18 @@ export async function decodeForEditing(
   stored: Uint8Array,
   options: ReadValueOptions,
 ): Promise<EditableDecoding> {
-  const { path = '', schema = null } = options;
+  const { path = '', schema = null, encoding = 'utf-8' } = options;
   const reading = await readValue(stored, options);
-  const { layers, inner, form, text, stuck } = reading;
+  const { layers, inner, form, text, stuck, isUndecoded } = reading;
+  const declared = encodingInside(layers, encoding);
   return {
     layers: layers.map(({ packing }) => packing),
     inner,
     form,
     text,
+    isUndecoded,
+    declared,
+    codec: await codecOf(form !== null && isEncoding(form) ? form : declared),
     stuck: stuck === 'java' ? null : stuck,
     otherForms: formsOf(inner, path, schema),
     pack: packerOf(reading),

@@ -1,13 +1,6 @@
-import {
-  base64Lines,
-  decodeText,
-  hexText,
-  noBytes,
-  parseBase64,
-  parseHex,
-  sameBytes,
-} from '@/lib/data/values/bytes';
-import type { ValueForm } from '@/lib/data/values/decoded-value';
+import type { Encoding } from '@/lib/base/encodings';
+import { base64Lines, hexText, noBytes, parseBase64, parseHex, sameBytes } from '@/lib/data/values/bytes';
+import { isEncoding, type ValueForm } from '@/lib/data/values/decoded-value';
 import { openValue, shapeOf, type OpenValue, type OpenValueOptions, type Shape } from './open-value';
 import { inStoredStyle, prettyPrintValue } from './pretty-print';
 
@@ -28,6 +21,8 @@ export interface Draft {
   /** Null if the form was detected. */
   readonly chosenForm: ValueForm | null;
   readonly protobuf: OpenValueOptions['protobuf'];
+  /** The encoding that is declared for the path. */
+  readonly encoding: Encoding;
   readonly shape: Shape;
   /** Whether the value has a byte order mark. It is kept out of `text`, so that nothing can be typed before it. */
   readonly marked: boolean;
@@ -75,6 +70,7 @@ export function newDraft(
     raw: how.raw,
     chosenForm: how.form ?? null,
     protobuf: how.protobuf,
+    encoding: how.encoding ?? 'utf-8',
     layout: null,
     shape,
     marked: open.bom,
@@ -86,8 +82,9 @@ export function newDraft(
 }
 
 /** Returns the options that open another value like the draft's. */
-export const decodingOf = ({ path, raw, chosenForm, protobuf }: Draft): OpenValueOptions => ({
+export const decodingOf = ({ path, raw, chosenForm, protobuf, encoding }: Draft): OpenValueOptions => ({
   path,
+  encoding,
   raw,
   form: chosenForm,
   protobuf,
@@ -117,6 +114,8 @@ export interface DraftError {
   readonly at: number;
   /** The encoder's explanation. */
   readonly reason?: string;
+  /** Names the character that the encoding lacks. */
+  readonly lacked?: string;
 }
 
 /** Returns why the decoded value is read-only: its `packing` or `form` does not reproduce the original bytes. */
@@ -136,9 +135,7 @@ export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readon
     const whole = (draft.marked ? byteOrderMark : '') + storedTextOf(draft);
     if (whole === open.text) return { bytes: open.inner };
     const bytes = open.encode?.(whole) ?? null;
-    return bytes === null
-      ? { fault: { kind: 'form', at: firstUnencodableAt(open, text), ...reasonOf(open, text) } }
-      : { bytes };
+    return bytes === null ? { fault: formErrorOf(open, text) } : { bytes };
   }
   const parsed = draft.shape === 'hex' ? parseHex(draft.text) : parseBase64(draft.text);
   return 'bytes' in parsed
@@ -146,9 +143,11 @@ export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readon
     : { fault: { kind: draft.shape === 'hex' ? 'hex' : 'base64', at: parsed.faultAt } };
 }
 
-function reasonOf(open: OpenValue, text: string): { readonly reason?: string } {
+function formErrorOf(open: OpenValue, text: string): DraftError {
+  const lacked = open.form !== null && isEncoding(open.form) ? open.codec.lacked(text) : null;
+  if (lacked !== null) return { kind: 'form', at: 0, lacked };
   const reason = open.explain(text);
-  return reason === null ? {} : { reason };
+  return { kind: 'form', at: firstUnencodableAt(open, text), ...(reason !== null && { reason }) };
 }
 
 /** Returns the index of the first character that the form cannot encode. */
@@ -205,9 +204,13 @@ export function withShape(draft: Draft, shape: Shape): Draft | null {
   return text === null ? null : { ...next, ...split(text) };
 }
 
-/** Replaces the whole value, for example with a file's bytes. `raw` is the stored value, opened without decoding. */
+/** Opens the stored value without unpacking it, in the draft's encoding. */
+export const openRaw = (draft: Draft): Promise<OpenValue> =>
+  openValue(draft.stored ?? noBytes, { ...decodingOf(draft), raw: true });
+
+/** Replaces the whole value, for example with a file's bytes. `raw` comes from `openRaw`. */
 export function withBytes(draft: Draft, raw: OpenValue, bytes: Uint8Array): Draft {
-  const text = decodeText(bytes);
+  const text = raw.decode(bytes);
   const shape = shapeOf(text);
   return {
     ...draft,
@@ -235,5 +238,5 @@ export async function withContent(draft: Draft, bytes: Uint8Array | null): Promi
   };
   const stored = await storedOf(decoded);
   if (!isDraftError(stored) && sameBytes(stored, bytes)) return withLayout(decoded, draft.layout !== null);
-  return withBytes(draft, await openValue(draft.stored ?? noBytes, { raw: true }), bytes);
+  return withBytes(draft, await openRaw(draft), bytes);
 }

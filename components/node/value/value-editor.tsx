@@ -9,6 +9,7 @@ import type { ClusterInfo } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { syntaxFor } from '@/lib/data/formats/shape';
 import { readOnlyCauseOf, type Draft } from './draft';
+import { EncodingNote } from './encoding/lazy';
 import { LazyFieldsView, LazyHexValue } from './lazy-editors';
 import { lineSeparatorOf } from './line-separator';
 import type { CaretPosition } from './reader/caret-position';
@@ -110,12 +111,14 @@ const DraftEditor = memo(function DraftEditor(props: DraftEditorProps) {
         editButton={editButton}
         onBegin={begun ? null : begin}
       />
+      <EncodingNote value={value} onDone={() => editButton.current?.focus()} />
       <ValueNotes draft={draft} mayEdit={readOnly === null} />
       <div key={draft.path} className="relative min-h-24 grow overflow-hidden">
         {shape === 'hex' ? (
           <LazyHexValue
             key={String(draft.raw)}
             {...shared}
+            codec={draft.open.codec}
             takeFocus={editing !== false}
             onText={value.setText}
           />

@@ -5,8 +5,8 @@ import type { Draft } from './draft';
 
 /** The draft of a value in browser storage. The base is in Base64. Later releases must read this format. */
 export interface ValueRecord extends Edit<string | null, TypedValue> {
-  /** The znode as it was last seen, to show the draft after a deletion. */
-  readonly znode: Omit<NodeResponse, 'data'>;
+  /** The znode as it was last seen, to show the draft after a deletion. Earlier releases stored no encoding. */
+  readonly znode: Omit<NodeResponse, 'data' | 'encoding'> & Partial<Pick<NodeResponse, 'encoding'>>;
 }
 
 interface TypedValue extends Pick<

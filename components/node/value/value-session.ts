@@ -1,12 +1,14 @@
 import type { NodeResponse } from '@/lib/api/znodes';
 import { Listeners } from '@/lib/base/store';
 import { driftOf, type Revision } from '@/lib/data/editing/edit';
-import { encodeText, fromBase64, noBytes } from '@/lib/data/values/bytes';
+import { fromBase64, noBytes } from '@/lib/data/values/bytes';
+import { isEncoding, type ValueForm } from '@/lib/data/values/decoded-value';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
 import {
   isDirty,
   isDraftError,
   newDraft,
+  openRaw,
   storedOf,
   withBytes,
   withContent,
@@ -68,7 +70,7 @@ export class ValueSession {
     this.node = node;
     this.choice = choice;
     const request = (this.requests += 1);
-    if (record !== null && record === shown?.record) return;
+    if (record !== null && record === shown?.record && shown.draft.encoding === node.encoding) return;
     if (record === null && node.dataOmitted !== null) return this.show(null);
     if (record === null && shown?.record === null && this.isUpToDate(shown)) return;
     const base = record?.base ?? baseOf(node);
@@ -87,10 +89,7 @@ export class ValueSession {
   async replaceWith(bytes: Uint8Array): Promise<void> {
     const { shown } = this;
     if (shown === null) return;
-    this.keep(
-      shown.base,
-      withBytes(shown.draft, await openValue(shown.draft.stored ?? noBytes, { raw: true }), bytes),
-    );
+    this.keep(shown.base, withBytes(shown.draft, await openRaw(shown.draft), bytes));
   }
 
   /** Begins a draft that replaces a masked value. It takes over the content of an earlier draft, but not its base value. */
@@ -99,8 +98,8 @@ export class ValueSession {
     const empty = { ...(await this.open(base, {})), started: true, replaces: true };
     if (earlier === null) return this.keep(base, empty);
     const typed = await storedOf(await this.restore(earlier));
-    const bytes = isDraftError(typed) ? encodeText(earlier.draft.text) : typed;
-    this.keep(base, await withContent(empty, bytes ?? noBytes));
+    const { text } = earlier.draft;
+    this.keep(base, isDraftError(typed) ? { ...empty, text } : await withContent(empty, typed ?? noBytes));
   }
 
   /** Continues with merged content, on the znode that it was merged with. */
@@ -116,6 +115,7 @@ export class ValueSession {
       JSON.stringify(draft.protobuf?.hint ?? null) === JSON.stringify(this.node!.protobuf);
     return (
       isSameMessage &&
+      draft.encoding === this.node!.encoding &&
       driftOf(base, current) === 'none' &&
       base.content === current.content &&
       draft.raw === raw &&
@@ -131,22 +131,36 @@ export class ValueSession {
   private opening(base: Base, choice: ValueViewPreference) {
     const { raw = false, form = null, shape = null, asStored = false } = choice;
     const { cluster, path } = this.key;
-    const hint = this.node!.protobuf;
+    const { protobuf: hint, encoding } = this.node!;
     const stored = base.content === null ? null : fromBase64(base.content);
-    const how = { raw, form, path, protobuf: hint && { cluster, hint } };
+    const how = { raw, form, path, encoding, protobuf: hint && { cluster, hint } };
     const draftOf = (open: OpenValue): Draft =>
       withLayout(newDraft({ path, ...base }, stored, open, { ...how, shape }), !asStored);
     return { bytes: stored ?? noBytes, how, draftOf };
   }
 
-  private async restore({ base, draft: { form, style, ...typed } }: ValueRecord): Promise<Draft> {
-    const { raw, chosenForm, shape } = typed;
-    const clean = await this.open(base, { raw, form: chosenForm ?? undefined, shape, asStored: true });
-    const styled = { ...clean, shape, text: typeof style === 'string' ? style : clean.text };
+  private async restore(record: ValueRecord): Promise<Draft> {
+    const { form: _form, style, ...typed } = record.draft;
+    const clean = await this.openAsTyped(record);
+    const styled = { ...clean, shape: typed.shape, text: typeof style === 'string' ? style : clean.text };
+    return { ...withLayout(styled, style !== false), ...typed, chosenForm: clean.chosenForm };
+  }
+
+  /** Opens the base of a draft, so that the draft's text means what it meant when it was typed. */
+  private async openAsTyped({ base, draft: { raw, chosenForm, shape, form } }: ValueRecord): Promise<Draft> {
+    const openAs = (as: ValueForm | null) =>
+      this.open(base, { raw, form: as ?? undefined, shape, asStored: true });
+    const now = await openAs(chosenForm);
+    if (now.open.form === form) return now;
+    if (form !== null && isEncoding(form) && now.open.form !== 'schema') {
+      // The declaration has changed. The draft follows it, unless the base is then another text.
+      const then = await openAs(form);
+      const isText = now.open.form !== null && isEncoding(now.open.form);
+      return isText && then.open.text === now.open.text ? now : then;
+    }
     // The draft's form may be unavailable now, as when its protobuf message was unassigned.
     // The text can then be copied, but not saved.
-    const open = clean.open.form === form ? clean.open : { ...clean.open, encode: null };
-    return { ...withLayout(styled, style !== false), ...typed, open };
+    return { ...now, open: { ...now.open, encode: null } };
   }
 
   private keep(base: Base, draft: Draft): void {

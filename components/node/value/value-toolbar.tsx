@@ -8,8 +8,10 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { useCopy } from '@/components/ui/values';
 import { formatBytes } from '@/lib/base/format';
+import { isEncoding } from '@/lib/data/values/decoded-value';
 import { WriteButton } from '../write-button';
 import { readOnlyCauseOf, storedTextOf, type Draft } from './draft';
+import { EncodingBadge } from './encoding/encoding-badge';
 import { canFormat } from './format-text';
 import { codeEditor } from './lazy-editors';
 import { lineEndings } from './line-separator';
@@ -36,7 +38,7 @@ export function ValueToolbar({ value, readOnly, view, editButton, onBegin }: Val
   return (
     <div className="@container flex flex-wrap items-center gap-1 border-b border-line px-3 py-1.5">
       <ViewSwitch value={value} view={view} />
-      {draft.replaces !== true && <ValueFacts draft={draft} />}
+      {draft.replaces === true ? <EncodingBadge value={value} /> : <ValueFacts value={value} />}
       {/* The indented view is already formatted until it is edited. */}
       {isEditableText && canFormat(shape) && text !== layout?.shown && (
         <Button
@@ -86,7 +88,8 @@ function CopyValue({ draft }: { readonly draft: Draft }) {
 }
 
 /** Says how the value is decoded and stored. */
-function ValueFacts({ draft }: { readonly draft: Draft }) {
+function ValueFacts({ value }: { readonly value: ShownValue }) {
+  const { draft } = value;
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
   const { open, stored, shape } = draft;
@@ -109,10 +112,10 @@ function ValueFacts({ draft }: { readonly draft: Draft }) {
           {t(`packings.${packing}`)}
         </Badge>
       ))}
-      {open.form !== null && open.form !== 'utf-8' && <Badge tone="accent">{nameOf(open.form)}</Badge>}
+      {open.form !== null && !isEncoding(open.form) && <Badge tone="accent">{nameOf(open.form)}</Badge>}
+      <EncodingBadge value={value} />
       {open.bom && <Badge>{t('bom')}</Badge>}
       {endings !== 'lf' && <Badge>{t(`endings.${endings}`)}</Badge>}
-      {open.text === null && <Badge title={t('notUtf8')}>{t('binary')}</Badge>}
     </div>
   );
 }

@@ -2,12 +2,13 @@
 
 import { memo } from 'react';
 import { useTranslations } from 'use-intl';
-import { MenuChoice, MenuItem, MenuToggle, Submenu } from '@/components/ui/menu';
+import { MenuChoice, MenuItem, MenuSeparator, MenuToggle, Submenu } from '@/components/ui/menu';
 import { Segmented } from '@/components/ui/segmented';
 import { useSteady } from '@/components/ui/use-steady';
-import type { ValueForm } from '@/lib/data/values/decoded-value';
-import { encodings } from '@/lib/base/encodings';
+import { encodingName } from '@/lib/base/encodings';
+import { isEncoding, type ValueForm } from '@/lib/data/values/decoded-value';
 import { storedTextOf, type Draft } from './draft';
+import { EncodingItems } from './encoding/lazy';
 import { shapes, type OpenValue, type Shape } from './open-value';
 import { prettyPrintValue } from './pretty-print';
 import type { ShownValue } from './use-value-draft';
@@ -18,7 +19,10 @@ export const hasFields = (shape: Shape): shape is 'json' | 'yaml' | 'properties'
 /** Returns a function that names a form. A protobuf message is named without its package. */
 export function useFormName({ protobuf }: OpenValue): (form: ValueForm) => string {
   const t = useTranslations('node.value.forms');
-  return (form) => (form === 'schema' ? protobuf?.hint.message.split('.').at(-1) : undefined) ?? t(form);
+  return (form) => {
+    if (isEncoding(form)) return encodingName(form);
+    return (form === 'schema' ? protobuf?.hint.message.split('.').at(-1) : undefined) ?? t(form);
+  };
 }
 
 interface ViewItemsProps {
@@ -30,7 +34,7 @@ interface ViewItemsProps {
 export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
   const t = useTranslations('node.value');
   const { draft, choice, dirty } = value;
-  const { open, shape, stored, layout } = draft;
+  const { open, shape, layout } = draft;
   const showsFields = hasFields(shape) && choice.fields === true;
   const showsText = shape !== 'hex' && !showsFields;
   const canLayOut = layout !== null || (choice.asStored === true && canPrettyPrint(draft));
@@ -65,9 +69,7 @@ export function ViewItems({ value, onProtobuf }: ViewItemsProps) {
             }))}
         />
       </Submenu>
-      {!draft.raw && stored !== null && stored.length > 0 && (
-        <FormItems value={value} onProtobuf={onProtobuf} />
-      )}
+      {!draft.raw && <FormItems value={value} onProtobuf={onProtobuf} />}
     </>
   );
 }
@@ -80,19 +82,32 @@ function FormItems({ value, onProtobuf }: ViewItemsProps) {
   const protobuf = useTranslations('protobuf');
   const { open, chosenForm: chosen } = value.draft;
   const nameOf = useFormName(open);
+  const isText = open.form !== null && isEncoding(open.form);
   const guess = chosen === null && open.form !== null ? nameOf(open.form) : null;
-  const forms = [...new Set([...open.otherForms, ...(chosen === null ? [] : [chosen]), ...encodings])];
+  const forms = new Set([...open.otherForms, ...(chosen === null || isText ? [] : [chosen])]);
+  // An encoding is not detected, and is marked in the list of encodings.
+  const detected = {
+    value: 'guess',
+    label: guess ?? t('guess'),
+    hint: guess === null ? undefined : t('detected'),
+  } as const;
   return (
     <Submenu label={t('form')} disabled={value.dirty}>
-      <MenuItem onSelect={onProtobuf}>{protobuf('open')}</MenuItem>
-      <MenuChoice<ValueForm | 'guess'>
-        value={chosen ?? 'guess'}
-        onChange={(form) => value.setForm(form === 'guess' ? null : form)}
-        options={[
-          { value: 'guess', label: guess ?? t('guess'), hint: guess === null ? undefined : t('detected') },
-          ...forms.map((form) => ({ value: form, label: nameOf(form) })),
-        ]}
-      />
+      {open.inner.length > 0 && (
+        <>
+          <MenuItem onSelect={onProtobuf}>{protobuf('open')}</MenuItem>
+          <MenuChoice<ValueForm | 'guess'>
+            value={chosen ?? 'guess'}
+            onChange={(form) => value.setForm(form === 'guess' ? null : form)}
+            options={[
+              ...(chosen === null && isText ? [] : [detected]),
+              ...[...forms].map((form) => ({ value: form, label: nameOf(form) })),
+            ]}
+          />
+          <MenuSeparator />
+        </>
+      )}
+      <EncodingItems value={value} />
     </Submenu>
   );
 }

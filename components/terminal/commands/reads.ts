@@ -1,4 +1,6 @@
 import type { NodeResponse } from '@/lib/api/znodes';
+import { decodeAs } from '@/lib/base/decode-text';
+import { encodingName } from '@/lib/base/encodings';
 import { aclOf } from '@/lib/protocol/acl';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
@@ -6,7 +8,7 @@ import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
 import { aclText } from '@/lib/shell/text';
 import { encodedValue } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
-import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
+import { fromBase64 } from '@/lib/data/values/bytes';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type CommandHandler } from './context';
 import {
   joinSpans,
@@ -82,13 +84,19 @@ const ls: CommandHandler = async (context, args) => {
 
 const get: CommandHandler = async (context, args) => {
   const path = pathOf(args);
-  const { data, dataOmitted, stat } = await withWatch(context, args, 'data', () => nodeAt(context, path));
+  const { data, dataOmitted, stat, encoding } = await withWatch(context, args, 'data', () =>
+    nodeAt(context, path),
+  );
   if (dataOmitted === 'noAuth') throw keeperFailure('NOAUTH', path);
   const href = pagePaths.tree(context.cluster.id, path);
   const bytes = data === null ? null : fromBase64(data);
-  const text = encodedValue(args, bytes) ?? (bytes === null ? 'null' : decodeText(bytes));
+  const encoded = encodedValue(args, bytes);
+  const text = encoded ?? (bytes === null ? 'null' : decodeAs(bytes, encoding));
+  const values = { bytes: stat.dataLength, encoding: encodingName(encoding) };
   if (dataOmitted === null && text !== null) printLong(context, text, href, args.flags.has('x'));
-  else context.print({ note: dataOmitted ?? 'binary', values: { bytes: stat.dataLength }, href });
+  else context.print({ note: dataOmitted ?? 'binary', values, href });
+  if (encoding !== 'utf-8' && bytes !== null && encoded === null && text !== null)
+    context.print({ note: 'readIn', values });
   if (args.flags.has('s')) printStat(context, stat);
 };
 

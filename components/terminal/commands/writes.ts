@@ -4,14 +4,17 @@ import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import type { PlannedChange } from '@/lib/api/jobs';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { encodingName, type Encoding } from '@/lib/base/encodings';
 import { confirms } from '@/lib/base/typed-name';
+import { encodingFinder } from '@/lib/data/values/encodings';
+import { codecOf } from '@/lib/data/values/text-codec';
 import { aclView } from '@/lib/protocol/acl';
 import { pagePaths } from '@/lib/queries/paths';
 import { creationOf, pathOf, versionOf } from '@/lib/shell/operands';
 import { parseAcl } from '@/lib/shell/text';
 import { valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
-import { encodeText, fromBase64, toBase64 } from '@/lib/data/values/bytes';
+import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
 import { confirm, consent, review, runPlan } from './consent';
 import { TerminalRefusal, type TerminalContext, type CommandHandler } from './context';
 import { keeperFailure, linkTo, printStat } from './output';
@@ -42,16 +45,32 @@ async function writeOrPlan(
   }
 }
 
+async function encodingAt({ send }: TerminalContext, path: string): Promise<Encoding> {
+  return encodingFinder((await send('GET clusters/[cluster]/encodings')).paths)(path);
+}
+
+/** Encodes a typed value. It names an encoding other than UTF-8, because a review is not always printed. */
+async function encoded({ print }: TerminalContext, text: string, encoding: Encoding): Promise<Uint8Array> {
+  const { encode, lacked } = await codecOf(encoding);
+  const values = { encoding: encodingName(encoding) };
+  const bytes = encode(text);
+  if (bytes === null)
+    throw new TerminalRefusal({ note: 'lacked', values: { ...values, character: lacked(text) ?? '' } });
+  if (encoding !== 'utf-8') print({ note: 'writtenIn', values });
+  return bytes;
+}
+
 const create: CommandHandler = async (context, args) => {
   const { path, mode, ttlMs, ...typed } = creationOf(args);
-  const after = typed.data === null ? null : encodeText(typed.data);
+  const named = mode.includes('Sequential') ? `${path}…` : path;
+  const encoding = await encodingAt(context, named);
+  const after = typed.data === null ? null : await encoded(context, typed.data, encoding);
   const data = after && toBase64(after);
   let acl = typed.acl === null ? [...presets.open] : aclView(typed.acl);
-  const named = mode.includes('Sequential') ? `${path}…` : path;
   const advice = await review(
     context,
     { op: 'create', path: named, acl },
-    { path, before: undefined, after },
+    { path, before: undefined, after, encoding },
   );
   if (advice.parentAcl !== undefined) {
     const answer = await context.ask({ note: 'askParentAcl', values: { word: 'parent', other: 'open' } });
@@ -87,12 +106,15 @@ const set: CommandHandler = async (context, args) => {
   const path = pathOf(args);
   const wanted = versionOf(args, 2);
   const { node, ...expected } = await expectedOf(context, path, 'version', wanted);
-  const after = valueToSet(args);
+  const encoding = node?.encoding ?? (await encodingAt(context, path));
+  const after = args.flags.has('b')
+    ? valueToSet(args)
+    : await encoded(context, args.operands[1] ?? '', encoding);
   const body = { path, data: toBase64(after), ...expected };
   const before = typeof node?.data === 'string' ? fromBase64(node.data) : undefined;
   const reason = await consent(
     context,
-    warns(await review(context, { op: 'set', path }, { path, before, after })),
+    warns(await review(context, { op: 'set', path }, { path, before, after, encoding })),
   );
   await writeOrPlan(context, { op: 'set', ...body }, async () =>
     printSaved(context, args, await context.send('PUT clusters/[cluster]/data', { body, reason })),

@@ -124,6 +124,9 @@ export function startsWith(bytes: Uint8Array, start: ArrayLike<number>): boolean
   return true;
 }
 
+export const startsWithUtf16Mark = (bytes: Uint8Array): boolean =>
+  startsWith(bytes, [0xff, 0xfe]) || startsWith(bytes, [0xfe, 0xff]);
+
 /** Reads an unsigned 32-bit little-endian integer. Bytes past the end count as 0. */
 export function uint32LeAt(bytes: Uint8Array, at: number): number {
   const [a = 0, b = 0, c = 0, d = 0] = bytes.subarray(at, at + 4);

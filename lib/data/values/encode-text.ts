@@ -37,7 +37,7 @@ export function encodeAs(text: string, encoding: Encoding): Uint8Array | null {
 
 /** Returns the first character that `encodeAs` refuses, such as `😀 (U+1F600)`, or null. */
 export function lackedCharacter(text: string, encoding: Encoding): string | null {
-  const found = new Set(text).values().find((character) => encodeAs(character, encoding) === null);
+  const found = [...new Set(text)].find((character) => encodeAs(character, encoding) === null);
   if (found === undefined) return null;
   const code = `U+${found.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')}`;
   return /[\p{C}\p{Z}\p{M}]/u.test(found) ? code : `${found} (${code})`;

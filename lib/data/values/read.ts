@@ -1,8 +1,8 @@
 import { decodeAs, textIn } from '@/lib/base/decode-text';
-import { encodingName, type Encoding } from '@/lib/base/encodings';
+import type { Encoding } from '@/lib/base/encodings';
 import { isAvro, readAvro } from './avro';
 import { sameBytes } from './bytes';
-import { encodeAs, lackedCharacter } from './encode-text';
+import { encodeAs } from './encode-text';
 import { escapeBytes, isMostlyText, unescapeBytes } from './escaped';
 import { isJavaObject, readJavaObject } from './java/stream';
 import { canReplaceIn, writeJavaObject } from './java/write';
@@ -66,15 +66,15 @@ export async function readValue(stored: Uint8Array, options: ReadValueOptions = 
   const { layers, inner, stuck } = unpacked;
   const bySchema = chosen === null || chosen === 'schema' ? (schema?.read(inner) ?? null) : null;
   if (bySchema !== null) return { ...unpacked, stuck: null, form: 'schema', text: bySchema };
-  if (chosen !== null) return { ...unpacked, form: chosen, text: textAs(inner, chosen, path) };
   // A Java object can start like a Java string.
-  if (stuck !== null && stuck !== 'java') return { ...unpacked, form: null, text: null };
+  if (chosen === null && stuck !== null && stuck !== 'java') return { ...unpacked, form: null, text: null };
   const encoding = encodingInside(layers, options.encoding ?? 'utf-8');
-  const form = guessForm(inner, path, encoding);
+  const form = chosen ?? guessForm(inner, path, encoding);
   if (form === null) return { ...unpacked, form, text: null, isUndecoded: stuck === null };
-  // Escapes stand in UTF-8, so they are the whole truth only if just control characters need them.
-  const isUndecoded = form === 'escaped' && (encoding !== 'utf-8' || decodeAs(inner, encoding) === null);
-  return { ...unpacked, form, text: textAs(inner, form, path), isUndecoded };
+  const text = textAs(inner, form, path);
+  // Escapes are added to UTF-8, so they are the whole truth only if just control characters need them.
+  const hidesText = form === 'escaped' && (encoding !== 'utf-8' || decodeAs(inner, encoding) === null);
+  return { ...unpacked, form, text, isUndecoded: hidesText || (isEncoding(form) && text === null) };
 }
 
 /** The user assigns a schema, and `escaped` is the last resort. */
@@ -259,10 +259,6 @@ const writers: Partial<Record<ValueForm, Write | null>> = {
 
 /** Returns why the text cannot be encoded in the value's format. Returns null if it can, or if there is no message. */
 export function encodingErrorOf(text: string, { inner, form }: DecodedValue, path: string): string | null {
-  if (form !== null && isEncoding(form)) {
-    const lacked = lackedCharacter(text, form);
-    return lacked && `${encodingName(form)} has no ${lacked}`;
-  }
   const write = form === null ? undefined : writers[form];
   try {
     write?.(parsePlain(text), inner, path);

@@ -28,6 +28,7 @@ export const children = {
     noAuth: 'no READ',
     unknown: 'unknown',
     binary: 'binary',
+    undecoded: 'not {encoding}',
     large: 'long value, {size}',
   },
   save: {

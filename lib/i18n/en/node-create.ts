@@ -57,6 +57,8 @@ export const create = {
   aclParent: 'Same as {path}',
   aclChoose: 'Choose an ACL',
   aclMissing: 'The new znode needs an ACL',
+  encodingUnnamed:
+    'Nothing was created yet, because the form had not shown the encoding of this path. Submit again.',
   aclChanged: 'The parent’s ACL has just changed, so nothing was created. Check the ACL and submit again.',
   aclWarnings: {
     lockout: 'With the ACL of {path}, the console would lack the Read or Admin permission on the new znode.',

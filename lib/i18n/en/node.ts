@@ -1,5 +1,6 @@
 import { children } from './node-children';
 import { create } from './node-create';
+import { encoding } from './node-encoding';
 import { service } from './node-service';
 
 export const node = {
@@ -162,16 +163,6 @@ export const node = {
     form: 'Read as',
     guess: 'Detect',
     forms: {
-      'utf-8': 'UTF-8',
-      gb18030: 'GBK (GB 18030)',
-      big5: 'Big5',
-      shift_jis: 'Shift JIS',
-      'euc-jp': 'EUC-JP',
-      'euc-kr': 'EUC-KR',
-      'windows-1252': 'Latin-1 (Windows-1252)',
-      'windows-1251': 'Cyrillic (Windows-1251)',
-      'utf-16le': 'UTF-16 LE',
-      'utf-16be': 'UTF-16 BE',
       schema: 'Protobuf message',
       escaped: 'Text with raw bytes',
       number: 'Number',
@@ -228,11 +219,9 @@ export const node = {
       tooLarge: 'The file is larger than {max}. Import it instead.',
     },
     detected: 'Detected',
-    binary: 'not UTF-8',
     more: 'More value actions',
     toNull: 'Saving sets the value to null.',
     bom: 'BOM kept',
-    notUtf8: 'Not UTF-8. Edit it as bytes to avoid data loss.',
     endings: { lf: 'LF', crlf: 'CRLF', cr: 'CR', mixed: 'Mixed line endings' },
     raw: 'Raw bytes',
     size: '{stored} stored',
@@ -325,4 +314,5 @@ export const node = {
     continue: 'Continue',
   },
   create,
+  encoding,
 } as const;

@@ -31,6 +31,7 @@ export const children: Translation<typeof source> = {
     noAuth: '无读权限',
     unknown: '未知',
     binary: '二进制',
+    undecoded: '非 {encoding}',
     large: '数据较长，{size}',
   },
   save: {

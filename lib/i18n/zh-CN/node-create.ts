@@ -51,6 +51,7 @@ export const create: Translation<typeof source> = {
   aclParent: '与 {path} 相同',
   aclChoose: '请选择 ACL',
   aclMissing: '请为新节点指定 ACL',
+  encodingUnnamed: '刚获取到该路径的编码，节点尚未创建。请确认后重新提交。',
   aclChanged: '父节点的 ACL 刚有变更，节点未创建。请确认 ACL 后重新提交。',
   aclWarnings: {
     lockout: '沿用 {path} 的 ACL 后，控制台将缺少新节点的读取或管理权限。',

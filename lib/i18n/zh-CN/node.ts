@@ -2,6 +2,7 @@ import type { node as source } from '../en/node';
 import type { Translation } from '../shape';
 import { children } from './node-children';
 import { create } from './node-create';
+import { encoding } from './node-encoding';
 import { service } from './node-service';
 
 export const node: Translation<typeof source> = {
@@ -164,16 +165,6 @@ export const node: Translation<typeof source> = {
     form: '解析为',
     guess: '自动识别',
     forms: {
-      'utf-8': 'UTF-8',
-      gb18030: 'GBK（GB 18030）',
-      big5: 'Big5',
-      shift_jis: 'Shift JIS',
-      'euc-jp': 'EUC-JP',
-      'euc-kr': 'EUC-KR',
-      'windows-1252': 'Latin-1（Windows-1252）',
-      'windows-1251': '西里尔文（Windows-1251）',
-      'utf-16le': 'UTF-16 LE',
-      'utf-16be': 'UTF-16 BE',
       schema: 'Protobuf 消息',
       escaped: '含原始字节的文本',
       number: '数字',
@@ -228,11 +219,9 @@ export const node: Translation<typeof source> = {
       tooLarge: '文件超过 {max}，请改用“导入”。',
     },
     detected: '自动识别',
-    binary: '非 UTF-8',
     more: '更多数据操作',
     toNull: '保存后数据将变为 null。',
     bom: '保留 BOM',
-    notUtf8: '数据不是 UTF-8 编码，请按字节编辑，以免丢失内容。',
     endings: { lf: 'LF', crlf: 'CRLF', cr: 'CR', mixed: '换行符混用' },
     raw: '原始字节',
     size: '大小 {stored}',
@@ -321,4 +310,5 @@ export const node: Translation<typeof source> = {
     continue: '继续编辑',
   },
   create,
+  encoding,
 };

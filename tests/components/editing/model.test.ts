@@ -171,6 +171,7 @@ class World {
       stat,
       dataOmitted: null,
       protobuf: null,
+      encoding: 'utf-8',
       masked: false,
       ...this.format.store(settings),
     } as NodeResponse;

@@ -23,6 +23,6 @@ test('the value view and the history preview classify control characters the sam
     const text = `a${String.fromCharCode(code)}b`;
     const kind = ofText.includes(code) ? 'text' : 'hex';
     expect({ code, shape: shapeOf(text) }).toEqual({ code, shape: kind });
-    expect({ code, kind: previewOf(btoa(text)).kind }).toEqual({ code, kind });
+    expect({ code, kind: previewOf(btoa(text), 'utf-8').kind }).toEqual({ code, kind });
   }
 });

@@ -16,8 +16,10 @@ import {
 import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
-import { encodeText, hexText, parseHex } from '@/lib/data/values/bytes';
-import { orTooMany, stepFor, type HexStep } from './hex-keys';
+import { encodingName } from '@/lib/base/encodings';
+import { hexText, parseHex } from '@/lib/data/values/bytes';
+import type { TextCodec } from '@/lib/data/values/text-codec';
+import { orTooMany, stepFor, typeText, type HexStep } from './hex-keys';
 import {
   bytesPerRow,
   hexBytesMax,
@@ -34,6 +36,8 @@ import { useHexState } from './use-hex-state';
 export interface HexEditorProps {
   /** At most `hexBytesMax`. */
   readonly bytes: Uint8Array;
+  /** For text that is typed, pasted or copied in the text column. */
+  readonly codec: TextCodec;
   readonly readOnly: boolean;
   readonly label: string;
   readonly onChange: (bytes: Uint8Array) => void;
@@ -45,9 +49,8 @@ export interface HexEditorProps {
 
 /** A virtualized hex editor. The focus stays on the grid, and `aria-activedescendant` names the byte at the cursor. */
 export default function HexEditor(props: HexEditorProps) {
-  const { readOnly, label, takeFocus, onFocused } = props;
-  const t = useTranslations('node.value.hex');
-  const toast = useToast();
+  const { codec, readOnly, label, takeFocus, onFocused } = props;
+  const refuse = useRefusalToast(codec);
   const id = useId();
   const grid = useRef<HTMLDivElement>(null);
   const [state, setState] = useHexState(props.bytes, props.onChange);
@@ -67,9 +70,7 @@ export default function HexEditor(props: HexEditorProps) {
     onFocused();
   }, [takeFocus, onFocused]);
   const apply = (step: HexStep): void => {
-    if ('tooMany' in step) {
-      return toast({ tone: 'danger', title: t('tooMany', { max: String(hexBytesMax) }) });
-    }
+    if (!('state' in step)) return refuse(step);
     setState(step.state);
     virtualizer.scrollToIndex(Math.floor(step.state.cursor / perRow));
   };
@@ -79,7 +80,7 @@ export default function HexEditor(props: HexEditorProps) {
       return props.onSave();
     }
     const pageRows = Math.max(1, Math.floor((grid.current?.clientHeight ?? 0) / hexRowHeightPx) - 1);
-    const step = stepFor(event, state, { perRow, pageRows }, readOnly);
+    const step = stepFor(event, state, { perRow, pageRows }, readOnly, codec);
     if (step === null) return;
     event.preventDefault();
     event.stopPropagation();
@@ -91,7 +92,7 @@ export default function HexEditor(props: HexEditorProps) {
     const next = moveCursor(state, Number(cell.dataset['at']), event.shiftKey);
     apply({ state: { ...next, pane: cell.dataset['pane'] as HexPane } });
   };
-  const clipboard = useClipboard(state, readOnly, apply);
+  const clipboard = useClipboard(state, props, apply);
   const selection = useMemo(() => selectionOf(state), [state]);
   return (
     <div className="flex h-full min-h-0 flex-col">
@@ -128,6 +129,19 @@ export default function HexEditor(props: HexEditorProps) {
       <StatusLine state={state} selection={selection} readOnly={readOnly} />
     </div>
   );
+}
+
+function useRefusalToast({ encoding }: TextCodec): (step: HexStep) => void {
+  const t = useTranslations('node');
+  const toast = useToast();
+  return (step) =>
+    toast({
+      tone: 'danger',
+      title:
+        'lacked' in step
+          ? t('encoding.lacked', { encoding: encodingName(encoding), character: step.lacked })
+          : t('value.hex.tooMany', { max: String(hexBytesMax) }),
+    });
 }
 
 /** Returns how many bytes fit in a row. Measures before the first paint and on every resize. */
@@ -168,7 +182,7 @@ function StatusLine({ state, selection, readOnly }: StatusLineProps) {
 }
 
 /** Copies and pastes as hex in the hex pane, and as text in the text pane. */
-function useClipboard(state: HexState, readOnly: boolean, apply: (step: HexStep) => void) {
+function useClipboard(state: HexState, { readOnly, codec }: HexEditorProps, apply: (step: HexStep) => void) {
   const t = useTranslations('node.value');
   const toast = useToast();
   const copy = (event: ClipboardEvent): boolean => {
@@ -177,7 +191,7 @@ function useClipboard(state: HexState, readOnly: boolean, apply: (step: HexStep)
     const chosen = state.bytes.slice(selection.from, selection.to);
     event.clipboardData.setData(
       'text/plain',
-      state.pane === 'hex' ? hexText(chosen) : new TextDecoder().decode(chosen),
+      state.pane === 'hex' ? hexText(chosen) : new TextDecoder(codec.encoding).decode(chosen),
     );
     event.preventDefault();
     return true;
@@ -191,7 +205,7 @@ function useClipboard(state: HexState, readOnly: boolean, apply: (step: HexStep)
       if (readOnly) return;
       event.preventDefault();
       const text = event.clipboardData.getData('text/plain');
-      if (state.pane === 'text') return apply(orTooMany(writeBytesAtCursor(state, encodeText(text))));
+      if (state.pane === 'text') return apply(typeText(state, text, codec));
       const parsed = parseHex(text.replace(/0x/gi, '  '));
       if ('bytes' in parsed) return apply(orTooMany(writeBytesAtCursor(state, parsed.bytes)));
       toast({ tone: 'danger', title: t('faults.hex', { at: String(parsed.faultAt + 1) }) });

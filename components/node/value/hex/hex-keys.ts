@@ -1,4 +1,5 @@
 import { shortcutOf, type KeyPress } from '@/components/ui/shortcuts';
+import type { TextCodec } from '@/lib/data/values/text-codec';
 import {
   selectAll,
   moveCursor,
@@ -10,9 +11,7 @@ import {
   type HexState,
 } from './hex-model';
 
-const utf8 = new TextEncoder();
-
-export type HexStep = { readonly state: HexState } | { readonly tooMany: true };
+export type HexStep = { readonly state: HexState } | { readonly tooMany: true } | { readonly lacked: string };
 
 /** The bytes per row and the number of visible rows. */
 export interface HexLayout {
@@ -26,6 +25,7 @@ export function stepFor(
   state: HexState,
   layout: HexLayout,
   readOnly: boolean,
+  codec: TextCodec,
 ): HexStep | null {
   const shortcut = shortcutOf(press, 'hex');
   const moved = moveFor(shortcut, press, state, layout);
@@ -43,7 +43,7 @@ export function stepFor(
     case 'hexRedo':
       return { state: redo(state) };
     default:
-      return typeKey(press, state);
+      return typeKey(press, state, codec);
   }
 }
 
@@ -86,13 +86,20 @@ function moveFor(
   }
 }
 
-function typeKey(press: KeyPress, state: HexState): HexStep | null {
+function typeKey(press: KeyPress, state: HexState, codec: TextCodec): HexStep | null {
   if (press.key.length !== 1 || press.ctrlKey === true || press.metaKey === true || press.altKey === true) {
     return null;
   }
-  if (state.pane === 'text') return orTooMany(writeBytesAtCursor(state, utf8.encode(press.key)));
+  if (state.pane === 'text') return typeText(state, press.key, codec);
   if (!/[0-9a-f]/i.test(press.key)) return null;
   return orTooMany(typeDigit(state, Number.parseInt(press.key, 16)));
+}
+
+export function typeText(state: HexState, text: string, codec: TextCodec): HexStep {
+  const bytes = codec.encode(text);
+  return bytes === null
+    ? { lacked: codec.lacked(text) ?? text }
+    : orTooMany(writeBytesAtCursor(state, bytes));
 }
 
 export function orTooMany(state: HexState | null): HexStep {

@@ -106,8 +106,8 @@ test('never mistakes text for a product’s binary format, at any path', async (
         text,
         layers: [],
       });
-      const { form } = await readValue(encodeAs(name, 'gb18030')!, { path: at });
-      expect(form !== null && isEncoding(form)).toBe(true);
+      const { form } = await readValue(encodeAs(name, 'gbk')!, { path: at, encoding: 'gbk' });
+      expect(form).toBe('gbk');
     }),
     { numRuns: 600, seed: 21 },
   );

@@ -109,16 +109,13 @@ describe('text', () => {
     ['utf-16be', 'name=orders'],
     ['utf-16le', '\ufeff系统维护'],
   ];
-  test.each(texts)('detects the encoding %s: %s', async (encoding, text) => {
+  test.each(texts)('reads %s only if it is declared or chosen: %s', async (encoding, text) => {
     const bytes = encodeAs(text, encoding)!;
-    const value = await readValue(bytes);
-    expect(value).toMatchObject({ form: encoding, text });
+    expect((await readValue(bytes)).form).not.toBe(encoding);
+    const value = await readValue(bytes, { encoding });
+    expect(value).toMatchObject({ form: encoding, text, isUndecoded: false });
     expect(encoderOf(value)!(text)).toEqual(bytes);
     expect(await readValue(bytes, { form: encoding })).toMatchObject({ text });
-  });
-
-  test('ASCII with the marker 0xff is not treated as Latin-1', async () => {
-    expect((await readValue(Buffer.from('old-host\xff', 'latin1'))).form).not.toBe('windows-1252');
   });
 
   test('one repeated byte is not treated as text', async () => {
@@ -126,33 +123,34 @@ describe('text', () => {
       expect((await readValue(new Uint8Array(70_000).fill(byte))).form).toBeNull();
   });
 
-  test('detects GBK Chinese that is also valid UTF-8, but keeps other rare letters as UTF-8', async () => {
-    for (const [digits, text] of [
-      ['cfb5cdb3', '系统'],
-      ['6e616d653dcfb5cdb3', 'name=系统'],
-    ] as const)
-      expect(await readValue(hex(digits))).toMatchObject({ form: 'gb18030', text });
-    for (const text of ['ϵ = 0.1', 'həˈləʊ', 'ca\u0327', 'Ελλάδα', 'tươi', 'Oʻahu', 'größe ϵͳ'])
-      expect(await readValue(encodeText(text)), text).toMatchObject({ form: 'utf-8', text });
+  test('bytes that are valid in two encodings are read in the declared one', async () => {
+    expect((await readValue(hex('cfb5cdb3'))).text).toBe('ϵͳ');
+    expect((await readValue(hex('cfb5cdb3'), { encoding: 'gbk' })).text).toBe('系统');
   });
 
-  test('encoding returns null for a character that the encoding lacks', () => {
-    expect(encodeAs('价格 😀', 'gb18030')).toBeNull();
-    expect(encodeAs('€', 'windows-1252')).toEqual(Uint8Array.of(0x80));
+  test('a value that is not valid in its encoding is never written as text', async () => {
+    const bytes = encodeAs('spring.application.title=订单', 'gbk')!;
+    for (const options of [{}, { form: 'escaped' }, { form: 'utf-8' }, { encoding: 'utf-16le' }] as const) {
+      const value = await readValue(bytes, options);
+      expect([value.isUndecoded, encoderOf(value)]).toEqual([true, null]);
+    }
   });
 
   test('shows a few raw bytes as escapes and writes the same bytes back', async () => {
     const bytes = Uint8Array.of(...encodeText('hash of the part: '), 0x80, 0x00, 0xff, ...encodeText('\nüx'));
     const value = await readValue(bytes);
     expect(value).toMatchObject({ form: 'escaped', text: 'hash of the part: \\x80\\x00\\xff\nüx' });
-    expect(encoderOf(value)!(value.text!)).toEqual(bytes);
+    expect(encoderOf(value)).toBeNull();
+    const valid = encodeText('hash of the part: \0\nüx');
+    const kept = await readValue(valid);
+    expect(encoderOf(kept)!(kept.text!)).toEqual(valid);
     for (const text of ['up', '{"a":1}', '10.0.0.1:9000'])
       for (const fill of [1, 64]) {
         const buffer = Uint8Array.of(...encodeText(text), ...new Uint8Array(fill));
         const kept = { form: 'escaped', text: text + '\\x00'.repeat(fill) };
         expect(await readValue(buffer)).toMatchObject(kept);
       }
-    const own = await readValue(Uint8Array.of(...encodeText('a text with \\x80 in it'), 0x81));
+    const own = await readValue(Uint8Array.of(...encodeText('a text with \\x80 in it'), 0x01));
     expect(encoderOf(own)).toBeNull();
   });
 });

@@ -1,0 +1,30 @@
+import type { encoding as source } from '../en/node-encoding';
+import type { Translation } from '../shape';
+
+export const encoding: Translation<typeof source> = {
+  title: '编码',
+  whileDirty: '保存或放弃修改后才能切换编码',
+  choose: '选择编码',
+  binary: '二进制',
+  not: '非 {encoding}',
+  none: '任何编码都无法将此数据读作文本',
+  undecoded: '数据不是 {encoding} 文本，请选择能正确显示的编码。',
+  more: '更多',
+  chosen: '已按 {encoding} 读取，仅对当前浏览器生效。',
+  offer: '已按 {encoding} 读取。是否对所有用户和搜索生效？',
+  keepFolder: '应用到 {path}',
+  keepZnode: '应用到此节点',
+  keepAll: '应用到整个集群',
+  kept: '{path} 下的数据已改为按 {encoding} 读取',
+  declaredInPage: '已在控制台中将 {path} 声明为 {encoding}',
+  declaredInFile: '已在配置文件中将 {path} 声明为 {encoding}',
+  remove: '删除声明',
+  removed: '已删除 {path} 的编码声明',
+  failed: '编码声明修改失败',
+  named: '编码：{encoding}',
+  written: '文本将以 {encoding} 编码写入。',
+  notWritten: '新数据不是 {encoding} 文本。',
+  lacked: '{encoding} 编码无法表示字符 {character}，请删除或替换。',
+  fixedUndecoded: '选择编码后才能编辑文本，也可以用十六进制直接编辑字节。',
+  fixedLacked: '只读：字符 {character} 无法以 {encoding} 编码写回。请用十六进制编辑，或改选其他编码。',
+};
