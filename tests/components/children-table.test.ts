@@ -66,6 +66,27 @@ test.each([
   ]);
 });
 
+const gbk = { encoding: 'gbk' } as const;
+
+test.each([
+  ['follows a new declaration', nodeOf('old'), nodeOf('old', gbk), 'b6a9'],
+  ['keeps its encoding if its base would be another text', nodeOf('ϵͳ'), nodeOf('ϵͳ', gbk), 'e8aea2'],
+  [
+    'keeps its encoding if the declaration is removed, or was a guess of an earlier release',
+    nodeOf(Buffer.from('b5a5', 'hex'), gbk),
+    nodeOf(Buffer.from('b5a5', 'hex')),
+    'b6a9',
+  ],
+])('a draft %s', async (_, typedOn, current, digits) => {
+  const { values } = await review([typedOn], '订', [current]);
+  expect(Buffer.from(values[0]!.edit.draft!).toString('hex')).toBe(digits);
+});
+
+test('a draft with a character that its encoding lacks is excluded, and the character is named', async () => {
+  const { excluded } = await review([nodeOf('old', gbk)], 'a😀');
+  expect(excluded).toMatchObject([{ lacked: { encoding: 'GBK', character: '😀 (U+1F600)' } }]);
+});
+
 test.each<[string, NodeResponse, string, boolean]>([
   ['null', nodeOf(null), 'null', true],
   ['empty', nodeOf(''), 'empty', true],

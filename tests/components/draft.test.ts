@@ -2,6 +2,7 @@ import { gzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { outcomeOf } from '@/components/editing/use-save';
+import { encodingNamed, encodings, type Encoding } from '@/lib/base/encodings';
 import { encodeText, sameBytes } from '@/lib/data/values/bytes';
 import {
   readOnlyCauseOf,
@@ -9,6 +10,7 @@ import {
   isDirty,
   isDraftError,
   newDraft,
+  openRaw,
   storedOf,
   withBytes,
   type Draft,
@@ -20,21 +22,27 @@ import type { OutcomeCheck } from '@/lib/api/znodes';
 
 const node = { path: '/a', version: 3, czxid: '0x1' };
 
-async function draftOf(stored: Uint8Array | null, raw = false): Promise<Draft> {
-  return newDraft(node, stored, await openValue(stored ?? new Uint8Array(0), { raw }), { raw, shape: null });
+async function draftOf(stored: Uint8Array | null, encoding: Encoding = 'utf-8'): Promise<Draft> {
+  const how = { raw: false, shape: null, encoding };
+  return newDraft(node, stored, await openValue(stored ?? new Uint8Array(0), how), how);
 }
 
 describe('an edited value', () => {
   test('is not dirty and stores its original bytes if untouched, in any view', async () => {
     await fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 200 }), fc.constantFrom(...shapes), async (bytes, shape) => {
-        const draft = await draftOf(bytes);
-        const shown = withShape(draft, shape);
-        if (shown === null) return;
-        expect(isDirty(shown)).toBe(false);
-        const stored = await storedOf(shown);
-        expect(!isDraftError(stored) && sameBytes(stored, bytes)).toBe(true);
-      }),
+      fc.property(
+        fc.uint8Array({ maxLength: 200 }),
+        fc.constantFrom(...shapes),
+        fc.constantFrom(...encodings),
+        async (bytes, shape, encoding) => {
+          const draft = await draftOf(bytes, encoding);
+          const shown = withShape(draft, shape);
+          if (shown === null) return;
+          expect(isDirty(shown)).toBe(false);
+          const stored = await storedOf(shown);
+          expect(!isDraftError(stored) && sameBytes(stored, bytes)).toBe(true);
+        },
+      ),
     );
   });
 
@@ -54,7 +62,7 @@ describe('an edited value', () => {
   ] as const)('keeps the %s byte order mark in front of all typed text', async (_, mark, encoding) => {
     const marked = (text: string) =>
       new Uint8Array(Buffer.concat([Buffer.from(mark), Buffer.from(text, encoding)]));
-    const draft = await draftOf(marked('<a>1</a>\r\n'));
+    const draft = await draftOf(marked('<a>1</a>\r\n'), encodingNamed(encoding)!);
     expect(draft).toMatchObject({ text: '<a>1</a>\r\n', open: { bom: true } });
     const typed = { ...draft, text: `<!-- new -->\r\n${draft.text}` };
     expect(await storedOf(typed)).toEqual(marked('<!-- new -->\r\n<a>1</a>\r\n'));
@@ -93,13 +101,35 @@ describe('an edited value', () => {
     expect(await storedOf(broken)).toMatchObject({ kind: 'hex' });
   });
 
-  test('keeps its encoding, and reports the position of a character that cannot be encoded', async () => {
-    const gbk = await draftOf(Uint8Array.of(0xcf, 0xb5, 0xcd, 0xb3, 0xce, 0xac, 0xbb, 0xa4));
+  test('keeps its encoding, and names a character that cannot be encoded', async () => {
+    const gbk = await draftOf(Uint8Array.of(0xcf, 0xb5, 0xcd, 0xb3, 0xce, 0xac, 0xbb, 0xa4), 'gbk');
     expect(gbk.text).toBe('系统维护');
     expect(await storedOf({ ...gbk, text: '系统' })).toEqual(Uint8Array.of(0xcf, 0xb5, 0xcd, 0xb3));
-    expect(await storedOf({ ...gbk, text: '系统😀' })).toEqual({ kind: 'form', at: 2 });
+    expect(await storedOf({ ...gbk, text: '系统😀' })).toEqual({
+      kind: 'form',
+      at: 0,
+      lacked: '😀 (U+1F600)',
+    });
     const counter = await draftOf(Uint8Array.of(0, 0, 0, 42));
     expect(await storedOf({ ...counter, text: '43' })).toEqual(Uint8Array.of(0, 0, 0, 43));
+  });
+
+  test('is replaced with exactly the bytes of a file, in any encoding', async () => {
+    const bytes = fc.uint8Array({ maxLength: 6 });
+    await fc.assert(
+      fc.property(bytes, bytes, fc.constantFrom(...encodings), async (stored, file, encoding) => {
+        const draft = await draftOf(stored, encoding);
+        const saved = await storedOf(withBytes(draft, await openRaw(draft), file));
+        expect(!isDraftError(saved) && sameBytes(saved, file)).toBe(true);
+      }),
+      { numRuns: 2_000, seed: 137 },
+    );
+  });
+
+  test('is read-only as text if its encoding has other bytes for the same text', async () => {
+    const euro = await draftOf(Uint8Array.of(0x35, 0x80), 'gbk');
+    expect([euro.text, readOnlyCauseOf(euro)]).toEqual(['5€', 'form']);
+    expect(readOnlyCauseOf(withShape(euro, 'hex')!)).toBeNull();
   });
 
   test('is read-only if encoding would change its bytes, but can be replaced', async () => {

@@ -20,11 +20,9 @@ export function EncodingLine({ before, after }: EncodingLineProps) {
   const isUnknown = shown.text === null || shown.isUndecoded;
   if (after !== null && encoding !== 'utf-8' && isUnknown && decodeAs(after.inner, encoding) === null)
     return <p className="text-sm font-medium text-warn-text">{t('notWritten', { encoding: name })}</p>;
-  const old = before && namedEncodingOf(before);
-  const isNamed =
-    !isUnknown && (namedEncodingOf(shown) !== null || (old !== null && shown.form === encoding));
-  if (!isNamed) return null;
-  const from = before?.form === before?.codec.encoding ? (before?.codec.encoding ?? encoding) : encoding;
+  const from = before !== null && before.form === before.codec.encoding ? before.form : encoding;
+  if (isUnknown || shown.form !== encoding || (namedEncodingOf(shown) === null && from === encoding))
+    return null;
   return (
     <p className="text-sm text-ink-2">
       {t('named', { encoding: from === encoding ? name : `${encodingName(from)} → ${name}` })}

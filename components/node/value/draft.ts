@@ -144,7 +144,7 @@ export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readon
 }
 
 function formErrorOf(open: OpenValue, text: string): DraftError {
-  const lacked = open.form !== null && isEncoding(open.form) ? open.codec.lacked(text) : null;
+  const lacked = open.form === null || isEncoding(open.form) ? open.codec.lacked(text) : null;
   if (lacked !== null) return { kind: 'form', at: 0, lacked };
   const reason = open.explain(text);
   return { kind: 'form', at: firstUnencodableAt(open, text), ...(reason !== null && { reason }) };

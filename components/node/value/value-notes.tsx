@@ -105,9 +105,13 @@ export function DraftErrorNote({ value, message }: { readonly value: ValueDraft;
   if (!('fault' in inner)) return null;
   const { reason = null, lacked = null } = inner.fault;
   const at = String(inner.fault.at + 1);
-  const { form } = value.draft.open;
+  const { form, codec } = value.draft.open;
   const name =
-    form === null || form === 'schema' ? message : isEncoding(form) ? encodingName(form) : t(`forms.${form}`);
+    form === 'schema'
+      ? message
+      : form === null || isEncoding(form)
+        ? encodingName(codec.encoding)
+        : t(`forms.${form}`);
   return (
     <p role="alert" className="border-t border-line bg-danger-soft px-3 py-1 text-xs text-danger-text">
       {lacked !== null

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { toLegacy } from '../support/legacy-encodings';
+import { otherClient } from '../support/other-client';
+import { replaceValue, valueText } from './pages';
+import { inTree, setScene } from './scene';
+
+test('a user opens a GBK value, keeps GBK for its folder, and fixes a word', async () => {
+  const scene = await setScene();
+  const writer = scene.writers.apache;
+  const client = otherClient(scene.members.apache.port);
+  const path = '/labels/title';
+  try {
+    for (const one of ['/labels', path, '/labels/city']) await writer.create(one);
+    await writer.set(path, toLegacy('订单测试环境', 'gbk'));
+    await writer.set('/labels/city', toLegacy('北京', 'gbk'));
+    await inTree(scene, 'apache', path, async (page) => {
+      await page.getByText('This value is not UTF-8 text.').waitFor();
+      await page.getByRole('button', { name: 'GBK 订单测试环境' }).click();
+      await valueText(page, path).getByText('订单测试环境').waitFor();
+      await page.getByRole('button', { name: 'Keep for /labels', exact: true }).click();
+      await page.getByText('Values in /labels are now read as GBK').first().waitFor();
+
+      await replaceValue(page, path, '订单生产环境');
+      await page.keyboard.press('Control+s');
+      const review = page.getByRole('dialog', { name: 'Save title?' });
+      await review.getByText('Encoding: GBK').waitFor();
+      await review.getByRole('button', { name: 'Save', exact: true }).click();
+      await page.getByText('Saved as version 2').waitFor();
+
+      await page.getByRole('treeitem').getByText('labels', { exact: true }).click();
+      await expect
+        .poll(() => page.locator('[data-value]').allTextContents())
+        .toEqual(['北京', '订单生产环境']);
+    });
+    expect((await client.getData(path)).value.data).toEqual(toLegacy('订单生产环境', 'gbk'));
+  } finally {
+    await client.close();
+    await scene.stop();
+  }
+});
