@@ -2,8 +2,8 @@
 
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { EncodingChoice, useReadingLanguage } from '@/components/transfer/encoding-choice';
 import { clusterOptions } from '@/components/ui/cluster-options';
+import { FileEncoding, useReadingLanguage } from '@/components/ui/file-encoding';
 import { Field, Input } from '@/components/ui/input';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
@@ -228,7 +228,11 @@ function UploadFields({
       )}
       {uploading !== null && uploading.error !== null && <ErrorNote error={uploading.error} />}
       {side !== null && text && (
-        <EncodingChoice text={text} chosen={side.encoding} onChoose={(encoding) => onSide({ ...side, encoding })} />
+        <FileEncoding
+          text={text}
+          chosen={side.encoding}
+          onChoose={(encoding) => onSide({ ...side, encoding })}
+        />
       )}
       {side !== null && (
         <PathField label={t('pathInFile')} path={path} onPath={(next) => onSide({ ...side, path: next })} />

@@ -17,7 +17,8 @@ function decode(text: string): string {
 export function formatComparedSide(side: ComparedSide): string {
   if (side.kind === 'tree')
     return `tree:${side.cluster}${side.at === undefined ? '' : `@${side.at}`}:${side.path}`;
-  if (side.kind === 'upload') return `upload:${side.upload}${side.encoding === undefined ? '' : `@${side.encoding}`}:${encode(side.name ?? '')}:${side.path}`;
+  if (side.kind === 'upload')
+    return `upload:${side.upload}${side.encoding === undefined ? '' : `@${side.encoding}`}:${encode(side.name ?? '')}:${side.path}`;
   return `backup:${side.cluster}:${side.schedule}:${encode(side.file ?? '')}:${side.path}`;
 }
 
@@ -32,7 +33,13 @@ export function parseComparedSide(text: string): ComparedSide | null {
   if (upload !== null) {
     const [, id = '', label = '', name = '', path = '/'] = upload;
     const encoding = encodingNamed(label);
-    return { kind: 'upload', upload: id, path, ...(name !== '' && { name: decode(name) }), ...(encoding && { encoding }) };
+    return {
+      kind: 'upload',
+      upload: id,
+      path,
+      ...(name !== '' && { name: decode(name) }),
+      ...(encoding && { encoding }),
+    };
   }
   const backup = /^backup:([^:]+):([^:]+):([^:]*):(\/.*)$/s.exec(text);
   if (backup === null) return null;

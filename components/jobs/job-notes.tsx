@@ -106,7 +106,10 @@ function useOutcomeNotes(view: JobView): Entry[] {
       })),
     },
     encodingNote(view, t),
-    view.fileEncoding !== undefined && { tone: 'note', text: t('fileEncoding', { encoding: encodingName(view.fileEncoding) }) },
+    view.fileEncoding !== undefined && {
+      tone: 'note',
+      text: t('fileEncoding', { encoding: encodingName(view.fileEncoding) }),
+    },
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
     counted('aclQuestion.unreadable', view.aclQuestion?.unreadable),
     counted('madePersistent', view.madePersistent),
@@ -126,7 +129,10 @@ function encodingNote({ encodings }: JobView, t: Texts): Entry {
   return { tone: 'note', text: t('encodings', { count: encodings.count, names }), paths };
 }
 
-function skipNotes({ cluster, kind, move, left, leftCount, omittedCount = leftCount }: JobView, t: Texts): Entry[] {
+function skipNotes(
+  { cluster, kind, move, left, leftCount, omittedCount = leftCount }: JobView,
+  t: Texts,
+): Entry[] {
   const counted = counter(t);
   const linesOf = (group: ReturnType<typeof groupOf>) =>
     left

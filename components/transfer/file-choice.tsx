@@ -115,7 +115,10 @@ function ZnodePreview({ to, chosen, keepTop, asItIs, encoding }: ZnodePreviewPro
   const below = chosen.top === null || keepTop ? first : first.slice(chosen.top.length + 1);
   return (
     <p className="text-xs break-words text-ink-2">
-      {t('becomes', { count: files.length, path: readable(joinPath(to, asItIs ? below : zipName(below, encoding))) })}
+      {t('becomes', {
+        count: files.length,
+        path: readable(joinPath(to, asItIs ? below : zipName(below, encoding))),
+      })}
     </p>
   );
 }

@@ -4,6 +4,7 @@ import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { FileEncoding, useReadingLanguage } from '@/components/ui/file-encoding';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { defaultTarget } from '@/lib/api/import-target';
@@ -11,7 +12,6 @@ import type { JobRequest } from '@/lib/api/jobs';
 import type { Encoding } from '@/lib/base/encodings';
 import { pathError } from '@/lib/protocol/path';
 import { useUpload, useUploadText } from '@/lib/queries/uploads';
-import { EncodingChoice, useReadingLanguage } from './encoding-choice';
 import { FileChoice } from './file-choice';
 import { PathFields, type RestorePaths } from './path-fields';
 import { requestPaths, subtreeInBackup } from './restore-paths';
@@ -93,12 +93,17 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     >
       <form id="import-tree" onSubmit={submit} className="flex flex-col gap-4">
         <div className="flex flex-col gap-2">
-          <FileChoice to={to} input={input} encoding={needsEncoding ? null : (encoding ?? 'utf-8')} onChoose={choose} />
+          <FileChoice
+            to={to}
+            input={input}
+            encoding={needsEncoding ? null : (encoding ?? 'utf-8')}
+            onChoose={choose}
+          />
           {uploading !== null && uploading.error === null && <UploadProgress uploading={uploading} />}
           {uploading !== null && uploading.error !== null && (
             <ErrorNote error={uploading.error} onRetry={() => void send(uploading.file)} />
           )}
-          {read.text && <EncodingChoice text={read.text} chosen={encoding} onChoose={setEncoding} />}
+          {read.text && <FileEncoding text={read.text} chosen={encoding} onChoose={setEncoding} />}
         </div>
         <PathFields root={root} paths={{ from, to }} toHelp={t('toHelp')} onChange={setPaths} />
         <div className="flex flex-col">

@@ -93,6 +93,8 @@ export const uploadView = z.object({
   root: z.string().nullable(),
   /** The id of the cluster that a backup or a plan was made of, if it says so. */
   cluster: z.string().optional(),
-  text: fileReadings.optional().describe('A line of the file in each possible encoding. Absent if there is no choice'),
+  text: fileReadings
+    .optional()
+    .describe('A line of the file in each possible encoding. Absent if there is no choice'),
 });
 export type UploadView = z.infer<typeof uploadView>;

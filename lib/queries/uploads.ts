@@ -99,7 +99,12 @@ export function dropUploadOf(cluster: string, request: JobRequest): void {
  * Reads a line of an upload in each possible encoding, and the root that it names in `encoding`. If that fails, the import
  * or the comparison reports the cause.
  */
-export function useUploadText(cluster: string, id: string | undefined, language: string, encoding?: Encoding) {
+export function useUploadText(
+  cluster: string,
+  id: string | undefined,
+  language: string,
+  encoding?: Encoding,
+) {
   const queryOf = (query: { language: string } | { encoding: Encoding | undefined }) => ({
     ...apiQuery('GET clusters/[cluster]/uploads/[id]', { cluster, id: id ?? '', query }),
     staleTime: Infinity,

@@ -63,11 +63,19 @@ test('exits with 0 if OK, 1 on a finding and 2 on a usage error, and tolerates a
 });
 
 test('compare refuses a file that is not UTF-8 until --encoding names its encoding', () => {
-  const [gbk, marked] = [path.join(small, 'gbk.properties'), path.join(small, 'marked.properties')];
+  const gbk = path.join(small, 'gbk.properties');
+  const marked = path.join(small, 'marked.properties');
   writeFileSync(gbk, 'a=1\ncity=\xb1\xb1\xbe\xa9\n', 'latin1');
   writeFileSync(marked, '\ufeffa=1\ncity=北京\n');
-  const run = (...args: string[]) => spawnSync(script, ['compare', gbk, marked, ...args], { encoding: 'utf8' });
-  expect(run()).toMatchObject({ status: 2, stderr: expect.stringMatching(/line 2: it is not UTF-8 text; set --encoding/) });
+  const run = (...args: string[]) =>
+    spawnSync(script, ['compare', gbk, marked, ...args], { encoding: 'utf8' });
+  expect(run()).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/line 2: it is not UTF-8 text; set --encoding/),
+  });
   expect(run('--encoding', 'GBK').status).toBe(0);
-  expect(run('--encoding', 'ansi')).toMatchObject({ status: 2, stderr: expect.stringMatching(/Use one of utf-8, gbk/) });
+  expect(run('--encoding', 'ansi')).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/Use one of utf-8, gbk/),
+  });
 });

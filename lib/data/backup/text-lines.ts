@@ -81,7 +81,8 @@ async function* texts(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> 
     }
     yield decoder?.decode() ?? '';
   } catch (error) {
-    if (error instanceof TypeError) throw new BackupError(`it is not ${decoder?.encoding.toUpperCase()} text; save it as UTF-8`);
+    if (error instanceof TypeError)
+      throw new BackupError(`it is not ${decoder?.encoding.toUpperCase()} text; save it as UTF-8`);
     throw error;
   }
 }

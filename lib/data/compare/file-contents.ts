@@ -108,10 +108,20 @@ async function parsed(file: string, name: string, options: DecodeOptions): Promi
 }
 
 /** The extension of `name`, such as `.properties`, helps to detect the format. The caller must read the parts. */
-export async function openFileSide(file: string, name = file, options: DecodeOptions = {}): Promise<FileSide> {
+export async function openFileSide(
+  file: string,
+  name = file,
+  options: DecodeOptions = {},
+): Promise<FileSide> {
   if (await isBackup(createReadStream(file, { end: headBytes - 1 }))) {
     const backup = await openBackup(createReadStream(file));
-    return { root: backup.head.root, hasAcls: true, holdsText: false, parts: partsOfBackup(backup), scope: backup.scope };
+    return {
+      root: backup.head.root,
+      hasAcls: true,
+      holdsText: false,
+      parts: partsOfBackup(backup),
+      scope: backup.scope,
+    };
   }
   const found = await parsed(file, name, options);
   const hasAcls = found.nodes.some(({ acl }) => acl !== null);

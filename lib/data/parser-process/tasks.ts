@@ -211,7 +211,12 @@ export const streams = {
     yield* importParts(file, options);
   },
 
-  async *comparedParts({ file, name, path, encoding }: Readonly<Record<'file' | 'name' | 'path', string>> & Pick<ParseOptions, 'encoding'>) {
+  async *comparedParts({
+    file,
+    name,
+    path,
+    encoding,
+  }: Readonly<Record<'file' | 'name' | 'path', string>> & Pick<ParseOptions, 'encoding'>) {
     const { openFileSide, partsWithin, sortedChunksOf } = await import('@/lib/data/compare/file-contents');
     const { parts, scope, ...head } = await openFileSide(file, name, { encoding });
     yield { head, chunk: null, scope: null };

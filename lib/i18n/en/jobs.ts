@@ -277,9 +277,11 @@ export const jobs = {
     enforced: 'The members enforce quotas (enforceQuota=true) and will refuse the rest.',
     unknown: 'Members with enforceQuota=true will refuse the rest. The console cannot see whether it is set.',
   },
-  encodings: 'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
+  encodings:
+    'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
   lacks: '{encoding} has no {character}',
-  fileEncoding: 'The file was read as {encoding}. If its text looks wrong, import it again with another encoding.',
+  fileEncoding:
+    'The file was read as {encoding}. If its text looks wrong, import it again with another encoding.',
   escaped:
     'In {count, plural, one {# value} other {# values}}, the new text gets quotes or escapes. Check that your application reads them.',
   lacksAcls:

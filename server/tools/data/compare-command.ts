@@ -77,7 +77,11 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
         keyValueFormats,
       ),
     )
-    .option('--encoding <name>', 'of a text file that is not UTF-8 and has no byte order mark, such as gbk', encodingOf)
+    .option(
+      '--encoding <name>',
+      'of a text file that is not UTF-8 and has no byte order mark, such as gbk',
+      encodingOf,
+    )
     .option('--all', 'ephemerals and /zookeeper too')
     .option('--acls', 'list and sync ACLs too')
     .option('--no-acls', 'only count ACLs that differ; the default, except for two whole members')

@@ -103,7 +103,10 @@ function fileSource({ name, path }: LocalSource, { printError, encoding }: Sourc
   const source: Source = { batches: contents(), root: path, scope: BackupScope.whole, unread: new Set() };
   async function* contents(): AsyncGenerator<readonly Content[]> {
     try {
-      const { root, hasAcls, parts, scope } = await openFileSide(name, name, { encoding, encodingOption: '--encoding' });
+      const { root, hasAcls, parts, scope } = await openFileSide(name, name, {
+        encoding,
+        encodingOption: '--encoding',
+      });
       if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
       for await (const part of partsWithin(parts, path)) {
         for (const one of part.unread) source.unread.add(one);

@@ -98,7 +98,8 @@ export class TextExport {
   private valueOf(data: Buffer | null, encoding: Encoding): string | null {
     if (data === null) return 'null';
     const text = exportedText(data, encoding);
-    if (this.format === 'yaml' && (text === null || text.includes('\0'))) return `!!binary ${data.toString('base64')}`;
+    if (this.format === 'yaml' && (text === null || text.includes('\0')))
+      return `!!binary ${data.toString('base64')}`;
     return text === null ? null : textWriters[this.format](text);
   }
 

@@ -28,7 +28,8 @@ export function parseManifest(file: Buffer): ZipManifest {
     return manifest.parse(JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(file)));
   } catch (error) {
     const [issue] = error instanceof z.ZodError ? error.issues : [];
-    const reason = issue === undefined ? 'it is not JSON in UTF-8' : `${issue.path.join('.')}: ${issue.message}`;
+    const reason =
+      issue === undefined ? 'it is not JSON in UTF-8' : `${issue.path.join('.')}: ${issue.message}`;
     throw importError(`its file ${manifestName} is damaged (${reason.slice(0, 300)})`);
   }
 }

@@ -24,7 +24,11 @@ function kindNote(stat: Row['stat']): string {
   return kind.kind === 'ttl' ? `ttl ${kind.ttlMs}` : kind.kind;
 }
 
-export function csvRows({ path, stat, data, readable }: Row, isPartial = false, encoding: Encoding = 'utf-8'): string {
+export function csvRows(
+  { path, stat, data, readable }: Row,
+  isPartial = false,
+  encoding: Encoding = 'utf-8',
+): string {
   if (!readable) return csvLine([path, '', '', '', '', 'unread', '']);
   const cells = cellsOf(data, encoding);
   const facts = stat === null ? ['', ''] : [stat.version, new Date(Number(stat.mtime)).toISOString()];
@@ -48,7 +52,9 @@ export async function exportCsv(
 ): Promise<void> {
   await emit(csvHead(content.root));
   for await (const found of content.nodes({ data: true })) {
-    const rows = found.map((node) => csvRows(node, content.isPartial(node.path), content.encodingAt(node.path)));
+    const rows = found.map((node) =>
+      csvRows(node, content.isPartial(node.path), content.encodingAt(node.path)),
+    );
     if (rows.length > 0) await emit(rows.join(''));
   }
   await emit(csvEnd);

@@ -24,7 +24,12 @@ export async function exportText(format: TextFormat, content: ExportContent, emi
   for await (const found of content.nodes({ data: true })) {
     for (const node of found) {
       const path = pathSuffix(root, node.path) || '/';
-      file.add({ path, data: node.data, encoding: content.encodingAt(node.path), why: reasonToLeaveOut(node) });
+      file.add({
+        path,
+        data: node.data,
+        encoding: content.encodingAt(node.path),
+        why: reasonToLeaveOut(node),
+      });
       await slice.yieldIfDue();
     }
   }

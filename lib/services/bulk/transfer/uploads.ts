@@ -211,7 +211,10 @@ export function backupTimeOf(cluster: ClusterSettings, id: string): number | nul
 export async function readUpload(
   cluster: ClusterSettings,
   id: string,
-  { language, encoding }: { readonly language?: string | undefined; readonly encoding?: Encoding | undefined } = {},
+  {
+    language,
+    encoding,
+  }: { readonly language?: string | undefined; readonly encoding?: Encoding | undefined } = {},
 ): Promise<UploadView> {
   const upload = uploads().find(cluster, id);
   const { file } = upload;

@@ -22,7 +22,9 @@ test.each([
   ['zkui.txt', '/=A=1\n/=B=配置誠'],
 ])('%s in GBK is refused until its encoding is named', async (name, text) => {
   for (const file of [gbk(text), gzipSync(gbk(text))]) {
-    expect(await read(file, { name })).toMatch('line 2: it is not UTF-8 text; set “encoding” to its encoding');
+    expect(await read(file, { name })).toMatch(
+      'line 2: it is not UTF-8 text; set “encoding” to its encoding',
+    );
     expect(await read(file, { name, encoding: 'gbk' })).toBe('gbk: /A=1 /B=配置誠');
   }
   expect((await parseImport(gbk(text), { name, encoding: 'gbk' })).nodes[1]?.isText).toBe(true);

@@ -19,7 +19,7 @@ export function bytesToWrite({ data, isText }: ImportNode, encoding: Encoding): 
 /** Whether the text would replace a value in an undeclared encoding, whose application could then not read it. */
 export async function replacesUndecoded(
   { path, data, isText }: ImportNode,
-  stored: Buffer | null,
+  stored: Uint8Array | null,
   encoding: Encoding,
 ): Promise<boolean> {
   if (isText !== true || data === null || isAscii(data)) return false;

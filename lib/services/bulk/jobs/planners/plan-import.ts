@@ -223,7 +223,8 @@ class ImportComparison {
       if (isSame && !setsAcl) plan.facts.unchanged += 1;
       else if (!overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
       if (!isSame) {
-        if (await replacesUndecoded(node, now.data, this.encodingAt(path))) return plan.skip(path, 'otherEncoding');
+        if (await replacesUndecoded(node, now.data, this.encodingAt(path)))
+          return plan.skip(path, 'otherEncoding');
         const args = { version: now.stat.version, czxid, ...(await this.sourceOf(path, data)) };
         await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
         plan.facts.bytes += data?.byteLength ?? 0;

@@ -3,11 +3,11 @@
 import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
-import { ReadingList } from '@/components/ui/reading-list';
 import type { FileReadings } from '@/lib/api/transfer';
 import { encodingName, type Encoding } from '@/lib/base/encodings';
+import { Button } from './button';
+import { useDisplay } from './display';
+import { ReadingList } from './reading-list';
 
 /** The pages are in two languages, so a Japanese user's language is only known from the browser. */
 export function useReadingLanguage(): string {
@@ -15,14 +15,14 @@ export function useReadingLanguage(): string {
   return locale === 'zh-CN' ? locale : navigator.language;
 }
 
-export interface EncodingChoiceProps {
+export interface FileEncodingProps {
   readonly text: FileReadings;
   readonly chosen: Encoding | undefined;
   readonly onChoose: (encoding: Encoding) => void;
 }
 
 /** Shows a line of an uploaded file as it is read. The other encodings are one click away, or open if it is not UTF-8. */
-export function EncodingChoice({ text: { of, isUtf8, readings }, chosen, onChoose }: EncodingChoiceProps) {
+export function FileEncoding({ text: { of, isUtf8, readings }, chosen, onChoose }: FileEncodingProps) {
   const t = useTranslations('transfer.encoding');
   const [isOpen, setOpen] = useState(false);
   const toggle = useRef<HTMLButtonElement>(null);
@@ -43,7 +43,9 @@ export function EncodingChoice({ text: { of, isUtf8, readings }, chosen, onChoos
         </p>
       ) : (
         <div className="flex flex-wrap items-center gap-x-2 gap-y-1">
-          <span className="text-sm text-ink-2">{t(`readAs.${of}`, { encoding: encodingName(encoding) })}</span>
+          <span className="text-sm text-ink-2">
+            {t(`readAs.${of}`, { encoding: encodingName(encoding) })}
+          </span>
           <span translate="no" className="min-w-24 flex-1 truncate font-mono text-sm text-ink">
             {readings.find((one) => one.encoding === encoding)?.start}
           </span>
