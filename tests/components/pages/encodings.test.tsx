@@ -55,7 +55,7 @@ test('the znode itself is declared if its folder would lose, and the declaration
   expect(contentsOf('button')).not.toContain('Keep for /b');
   await toast('Values in /b/title are now read as GBK');
   await press('GBK');
-  await find('[role=menuitem]', 'GBK is declared for /b/title in the console');
+  await find('[role=menuitem] span', 'GBK is declared for /b/title in the console');
   fireEvent.click(await find('[role=menuitem]', 'Remove declaration'));
   await find('button', 'not UTF-8');
   expect(await declared()).toEqual([{ path: '/*/title', encoding: 'utf-8', isConfigured: false }]);

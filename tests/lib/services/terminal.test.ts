@@ -269,3 +269,14 @@ test('an undo is shown as a command', async () => {
     );
   }
 });
+
+test('get, set and create use the declared encoding', async () => {
+  const hexAt = async (path: string) => (await scene.client.getData(path)).value.data!.toString('hex');
+  await send('encodings', { method: 'PUT', body: { path: '/legacy', encoding: 'gbk' } });
+  expect(await ann('create /legacy 订单')).toBe('(writtenIn)\nCreated /legacy');
+  expect([await hexAt('/legacy'), await ann('get /legacy')]).toEqual(['b6a9b5a5', '订单\n(readIn)']);
+  expect(await ann('set /legacy 系统')).toBe('(writtenIn)\n(changed)');
+  expect([await ann('set /legacy 😀'), await ann('create /legacy/a 😀')]).toEqual(['(lacked)', '(lacked)']);
+  expect(await hexAt('/legacy')).toBe('cfb5cdb3');
+  expect(await ann('set -b /legacy /w==\nget /legacy')).toBe('(changed)\n(binary)');
+});
