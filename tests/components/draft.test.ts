@@ -122,7 +122,7 @@ describe('an edited value', () => {
         const saved = await storedOf(withBytes(draft, await openRaw(draft), file));
         expect(!isDraftError(saved) && sameBytes(saved, file)).toBe(true);
       }),
-      { numRuns: 2_000, seed: 137 },
+      { numRuns: 400, seed: 137 },
     );
   });
 

@@ -4,7 +4,7 @@ import type * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route'
 import type * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import type { ChildColumn } from '@/components/node/children/columns';
 import type { SeriesName, SpanName } from '@/lib/api/measures';
-import type { ValueForm } from '@/lib/data/values/decoded-value';
+import type { BinaryForm } from '@/lib/data/values/decoded-value';
 import type { metrics } from '@/lib/i18n/en/metrics';
 import type { node } from '@/lib/i18n/en/node';
 import { nodeFault } from '@/lib/launch/node-version.mjs';
@@ -51,7 +51,7 @@ test('callRoute has the types of the route that it calls', () => {
 test('each column of Children, series and value format has an English text', () => {
   expectTypeOf((nodeTexts: typeof node, metricsTexts: typeof metrics) => [
     nodeTexts.children satisfies Record<ChildColumn, string>,
-    nodeTexts.value.forms satisfies Record<ValueForm, string>,
+    nodeTexts.value.forms satisfies Record<BinaryForm, string>,
     metricsTexts.series satisfies Record<Exclude<SeriesName, `${SpanName}Median`>, string>,
   ]).toBeFunction();
 });

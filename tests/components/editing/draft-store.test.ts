@@ -85,7 +85,7 @@ test('drafts in the first stored format open, and damaged ones are ignored', asy
   expect(tab.list()).toEqual([key]);
   const record = tab.read(key) as ValueRecord;
   const session = new ValueSession(tab, key);
-  await session.follow({ ...record.znode, data: null }, {}, record);
+  await session.follow({ ...record.znode, encoding: 'utf-8', data: null }, {}, record);
   expect(await storedOf(session.get()!)).toEqual(encodeText('{"b":1.0}'));
   const acl = {
     base: { czxid: '0x5', version: 0, content: [] },

@@ -19,7 +19,7 @@ export function useDeclare(cluster: string) {
     try {
       await mutateAsync(change);
     } catch (error) {
-      toast({ id: 'encoding', tone: 'danger', title: t('failed'), error });
+      toast({ id: 'encoding', tone: 'danger', title: t('failed'), error: error as Error });
       return false;
     }
     const title =
