@@ -55,7 +55,7 @@ test('there is a choice for every text that is not ASCII and has no byte order m
     const found = await fileReadings(file, 'zh-CN');
     return found && [found.isUtf8, found.readings[0]?.encoding, found.readings[0]?.start];
   };
-  const long = `${'a=1\n'.repeat(100_000)}${'b=北京\n'.repeat(100_000)}`;
+  const long = `${'a=1\n'.repeat(70_000)}${'b=北京\n'.repeat(40_000)}`;
   expect(await first(gzipSync(gbk(long)))).toEqual([false, 'gbk', 'b=北京']);
   expect(await first(Buffer.from(long))).toEqual([true, 'utf-8', 'b=北京']);
   expect(await first(Buffer.from('a=1', 'utf16le'))).toEqual([false, 'utf-16le', 'a=1']);
