@@ -79,13 +79,19 @@ class Table {
     if (more !== null) this.more.set(path, more);
     const parts = this.parts.get(path) ?? new Map<number, Buffer | null>();
     if (parts.has(part)) throw importError(`${path || columns.root} appears twice`, line);
-    const isText = !isBase64Cell(cell(columns.value));
-    if (this.isText.get(path) === !isText)
-      throw importError(`the value of ${path || columns.root} has parts in base64 and others in text`, line);
-    this.isText.set(path, isText);
+    if (cell(columns.value) !== '') this.noteForm(path, !isBase64Cell(cell(columns.value)), line);
     parts.set(part, this.valueOf(cell(columns.value), cell(columns.bytes).trim(), line));
     this.parts.set(path, parts);
     checkCount(this.parts.size);
+  }
+
+  private noteForm(path: string, isText: boolean, line: number): void {
+    if (this.isText.get(path) === !isText)
+      throw importError(
+        `the value of ${path || this.columns.root} has parts in base64 and others in text`,
+        line,
+      );
+    this.isText.set(path, isText);
   }
 
   /** Detects a value that was split because it has a separator or a line break and no quotes. */
@@ -140,7 +146,7 @@ class Table {
       const values = numbers.map((number) => parts.get(number)!);
       const data =
         values.length === 1 ? values[0]! : Buffer.concat(values.map((value) => value ?? Buffer.of()));
-      const kind = data !== null && this.isText.get(path)! && { isText: true as const };
+      const kind = data !== null && this.isText.get(path) !== false && { isText: true as const };
       nodes.push({ path, data, acl: null, ...kind, ...this.more.get(path) });
     }
     if (nodes.length === 0 && this.unread.length === 0) throw importError('it has no rows with a path');
