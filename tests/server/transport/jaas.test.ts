@@ -18,7 +18,7 @@ let home: string;
 beforeAll(async () => void (home = await tempDir('jaas')));
 afterAll(() => removeDir(home));
 
-function usersOf(text: string): Record<string, string> {
+function usersOf(text: string | Buffer): Record<string, string> {
   const file = path.join(home, 'jaas.conf');
   fs.writeFileSync(file, text);
   const users = findAccepted({ file, properties }, 'Server');
@@ -54,6 +54,11 @@ test.each([
   ['"a" # mine', /line 1: a comment begins with \/\/, not with #/],
 ])('rejects %s instead of using it as a password', (value, reason) => {
   expect(() => passwordOf(value)).toThrow(reason);
+});
+
+test('a comment in GBK does not change a password in UTF-8', () => {
+  const text = `// \xb6\xa9\nServer { ${digest} user_ann="p\xc3\xa4ss"; };`;
+  expect(usersOf(Buffer.from(text, 'latin1'))).toEqual({ ann: 'päss' });
 });
 
 test('parses comments, unrelated sections and multiple modules as Java does', () => {
