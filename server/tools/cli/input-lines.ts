@@ -11,7 +11,8 @@ import { CommandError } from '@/lib/shell/words';
  * store half of a value, and run the rest as a command.
  */
 
-const [cr, lf] = [0x0d, 0x0a];
+const cr = 0x0d;
+const lf = 0x0a;
 const markBytesMax = 3;
 
 /** Splits before decoding, so that an error has its line. No other character contains the code of CR or LF. */
