@@ -10,7 +10,7 @@ import { filesBelow, fingerprintOf } from './build-fingerprint.ts';
 import { takeConsoleInputs } from './build-inputs.ts';
 import { alone } from './build-lock.ts';
 import { keepConstants } from './keep-constants.ts';
-import type { BuildFailure, BuildOptions, Metafile } from 'esbuild';
+import type { BuildFailure, BuildOptions, Metafile, Plugin } from 'esbuild';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 /** The folder that Next runs in. In a checkout, this is the project root. */
@@ -33,6 +33,7 @@ const bundles = {
   'recorder/archive': 'server/recorder/archive-main.ts',
   'recorder/main': 'server/recorder/main.ts',
   'snapshot/main': 'server/snapshot/main.ts',
+  'server/decode-text': 'lib/base/decode-text.ts',
   'server/folder-refusal': 'server/tools/folder-refusal.ts',
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
   'server/zk-data': 'server/tools/zk-data.ts',
@@ -45,6 +46,14 @@ const singleBundles = {
   'server/zk-server': 'server/tools/zk-server.ts',
   'server/zk-server-command': 'server/tools/launch/command.ts',
   'server/zk-server-step': 'server/tools/launch/script-step.ts',
+};
+/** The tables of encodings would nearly double zkCli, which needs them only for some scripts. */
+const lateDecoders: Plugin = {
+  name: 'late-decoders',
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /^@\/lib\/base\/decode-text$/ }, ({ kind }) =>
+      kind === 'dynamic-import' ? { path: '../server/decode-text.js', external: true } : null,
+    ),
 };
 /** The server is one file, which `keepConstants` needs. Only it runs with source maps. */
 const serverBundle = { 'server/main': 'server/main.ts' };
@@ -168,7 +177,7 @@ export async function buildBundles() {
           minifyWhitespace: true,
           lineLimit: 200,
         }),
-        bundle(singleBundles),
+        bundle(singleBundles, { plugins: [lateDecoders] }),
         bundle(serverBundle, { sourcemap: 'linked', sourcesContent: false }),
         bundle(lateBundles, { format: 'cjs', banner: {}, external: ['node-forge'] }),
       ]);

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
@@ -141,6 +141,17 @@ test('a file in GBK runs with --encoding, and not at all without it', async () =
   expect(await piped(Buffer.from('\ufeffdelete /gbk\r\n', 'utf16le'), '--encoding', 'gbk')).toEqual([0, '']);
   expect(await run('--encoding klingon')).toEqual([1, expect.stringContaining('must be utf-8, gbk')]);
   expect(await cli('--encoding', 'gbk', 'ls', '/')).toEqual([1, expect.stringContaining('only to a script')]);
+});
+
+test('zkCli and the server start without the tables of encodings', () => {
+  const inputs = JSON.parse(readFileSync(path.join(root, 'dist/inputs.json'), 'utf8')) as Record<
+    string,
+    string[]
+  >;
+  const tables = expect.stringContaining('multi-byte.encodings.json') as string;
+  expect(Object.values(inputs).flat()).toContainEqual(tables);
+  for (const name of ['zk-cli', 'zk-server', 'main'])
+    expect(inputs[`dist/server/${name}.js`], name).not.toContainEqual(tables);
 });
 
 test('unreadable bytes from an argument, the terminal or `get` are never stored', async () => {
