@@ -1,7 +1,10 @@
-import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { getBOMEncoding, type TextDecoder as StandardDecoder } from '@exodus/bytes/encoding-lite.js';
 import { encodingName, type Encoding } from './encodings';
 
 /** A file is UTF-8, or what its byte order mark says. Neither needs a table, so the server's bundle has none. */
+
+/** The platform's own. This folder is compiled without the types of Node and of the DOM. */
+declare const TextDecoder: typeof StandardDecoder;
 
 export type FileDecoder = (bytes: Uint8Array) => string;
 
