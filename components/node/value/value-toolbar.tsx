@@ -112,7 +112,9 @@ function ValueFacts({ value }: { readonly value: ShownValue }) {
           {t(`packings.${packing}`)}
         </Badge>
       ))}
-      {open.form !== null && !isEncoding(open.form) && <Badge tone="accent">{nameOf(open.form)}</Badge>}
+      {open.form !== null && !isEncoding(open.form) && !open.isUndecoded && (
+        <Badge tone="accent">{nameOf(open.form)}</Badge>
+      )}
       <EncodingBadge value={value} />
       {open.bom && <Badge>{t('bom')}</Badge>}
       {endings !== 'lf' && <Badge>{t(`endings.${endings}`)}</Badge>}

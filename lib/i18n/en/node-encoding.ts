@@ -8,7 +8,7 @@ export const encoding = {
   undecoded: 'This value is not {encoding} text. Choose the encoding that shows it correctly.',
   more: 'More',
   chosen: 'Read as {encoding}, in this browser only.',
-  offer: 'Read as {encoding}. Keep it for all users and the search?',
+  offer: 'Use {encoding} for all users?',
   keepFolder: 'Keep for {path}',
   keepZnode: 'Keep for this znode',
   keepAll: 'Keep for the whole cluster',

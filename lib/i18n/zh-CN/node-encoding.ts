@@ -11,7 +11,7 @@ export const encoding: Translation<typeof source> = {
   undecoded: '数据不是 {encoding} 文本，请选择能正确显示的编码。',
   more: '更多',
   chosen: '已按 {encoding} 读取，仅对当前浏览器生效。',
-  offer: '已按 {encoding} 读取。是否对所有用户和搜索生效？',
+  offer: '是否对所有用户都按 {encoding} 读写？',
   keepFolder: '应用到 {path}',
   keepZnode: '应用到此节点',
   keepAll: '应用到整个集群',

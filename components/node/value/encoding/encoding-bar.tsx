@@ -93,9 +93,9 @@ function KeepOffer({ value, encoding, onDone }: EncodingBarProps & { readonly en
   const { declare, isPending } = useDeclare(cluster);
   const places = declarations === undefined ? [] : placesToDeclare(draft.path, declarations);
   const allowed = places.filter((path) => may.below('edit', path));
-  const finish = (): void => {
-    value.setForm(null);
-    if (document.activeElement === document.body) onDone();
+  const keep = async (path: string): Promise<void> => {
+    onDone();
+    if (await declare({ path, encoding })) value.setForm(null);
   };
   const labelOf = (path: string): string => {
     if (path === '/') return t('keepAll');
@@ -106,29 +106,31 @@ function KeepOffer({ value, encoding, onDone }: EncodingBarProps & { readonly en
       <p role="status" className="mr-auto text-sm">
         {t(allowed.length > 0 ? 'offer' : 'chosen', { encoding: encodingName(encoding) })}
       </p>
-      {allowed.map((path, index) => (
-        <Button
-          key={path}
-          tone={index === 0 ? 'default' : 'quiet'}
-          disabled={isPending}
-          title={labelOf(path)}
-          className="max-w-full"
-          onClick={() => void declare({ path, encoding }).then((isKept) => isKept && finish())}
-        >
-          <span className="max-w-80 truncate">{labelOf(path)}</span>
-        </Button>
-      ))}
-      {!value.dirty && (
-        <Button
-          tone="quiet"
-          onClick={() => {
-            onDone();
-            value.setForm(null);
-          }}
-        >
-          {common('cancel')}
-        </Button>
-      )}
+      <div className="flex min-w-0 flex-wrap gap-1.5">
+        {allowed.map((path, index) => (
+          <Button
+            key={path}
+            tone={index === 0 ? 'default' : 'quiet'}
+            disabled={isPending}
+            title={labelOf(path)}
+            className="max-w-full"
+            onClick={() => void keep(path)}
+          >
+            <span className="max-w-80 truncate">{labelOf(path)}</span>
+          </Button>
+        ))}
+        {!value.dirty && (
+          <Button
+            tone="quiet"
+            onClick={() => {
+              onDone();
+              value.setForm(null);
+            }}
+          >
+            {common('cancel')}
+          </Button>
+        )}
+      </div>
     </div>
   );
 }

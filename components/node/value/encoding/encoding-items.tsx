@@ -19,19 +19,14 @@ export function EncodingItems({ value }: { readonly value: ShownValue }) {
   const t = useTranslations('node.encoding');
   const { inner, form } = value.draft.open;
   const readings = useReadings(inner);
-  // The others give the same text as one of the readings. They can still be chosen, as for an ASCII value in a GBK folder.
-  const offered = useMemo(
-    () =>
-      [...new Set([...readings.map(({ encoding }) => encoding), ...encodings])].filter(
-        (one) => textIn(inner, one) !== null,
-      ),
-    [inner, readings],
-  );
-  const previewOf = (encoding: Encoding) => (
-    <span translate="no" className="block max-w-[min(20rem,40vw)] truncate font-mono text-ink-2">
-      {readings.find((one) => one.encoding === encoding)?.start}
-    </span>
-  );
+  // Readings list each text once. Here every valid encoding can be chosen, as for an ASCII value in a GBK folder.
+  const offered = useMemo(() => {
+    const starts = new Map(readings.map(({ encoding, start }) => [textIn(inner, encoding), start]));
+    return [...new Set([...readings.map(({ encoding }) => encoding), ...encodings])].flatMap((encoding) => {
+      const text = textIn(inner, encoding);
+      return text === null ? [] : [{ encoding, start: starts.get(text) }];
+    });
+  }, [inner, readings]);
   return (
     <>
       <Declaration value={value} />
@@ -44,10 +39,14 @@ export function EncodingItems({ value }: { readonly value: ShownValue }) {
           label={t(value.dirty ? 'whileDirty' : 'title')}
           value={form ?? ''}
           onChange={(encoding) => chooseEncoding(value, encoding as Encoding)}
-          options={offered.map((encoding) => ({
+          options={offered.map(({ encoding, start }) => ({
             value: encoding,
             label: <span className="whitespace-nowrap">{encodingName(encoding)}</span>,
-            hint: previewOf(encoding),
+            hint: (
+              <span translate="no" className="block max-w-[min(20rem,40vw)] truncate font-mono text-ink-2">
+                {start}
+              </span>
+            ),
             disabled: value.dirty,
           }))}
         />
