@@ -49,6 +49,11 @@ const config = {
     resolveAlias: {
       // Messages are compiled on the server (lib/i18n/compiled.ts), so the formatter needs no parser.
       'use-intl/format-message': 'use-intl/format-message/format-only',
+      // Turbopack follows this module's re-exports past the call that loads the tables of GBK and other multi-byte encodings.
+      '@exodus/bytes/encoding-browser.js': {
+        browser: '@exodus/bytes/encoding-browser.js',
+        default: '@exodus/bytes/encoding.js',
+      },
     },
   },
   experimental: {
