@@ -105,6 +105,7 @@ function useOutcomeNotes(view: JobView): Entry[] {
         note: t('items.substitutions', { count }),
       })),
     },
+    counted('convertedToUtf8', view.convertedToUtf8, [], { tone: 'note' }),
     encodingNote(view, t),
     view.fileEncoding !== undefined && {
       tone: 'note',

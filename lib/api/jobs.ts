@@ -211,6 +211,8 @@ export const jobView = z.object({
   lacksAcls: z.boolean().default(false),
   /** The encoding in which the imported file was read, unless it is ASCII. */
   fileEncoding: encoding.optional(),
+  /** The texts that get other bytes than in that file, because their znodes are UTF-8. */
+  convertedToUtf8: z.int().optional(),
   /** What the imported backup lacks. */
   missing: z.array(backupPart).optional(),
   leftCount: z.int(),

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Browser, Route } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { JobView } from '@/lib/api/jobs';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { removeDir, tempDir } from '../support/temp';
@@ -181,9 +182,32 @@ test('a file that is not UTF-8 is imported in the encoding that the user chooses
   await review.click();
   await dialog.getByText('The file was read as GBK.').waitFor();
   await dialog.getByText('北京').waitFor();
+  await dialog.getByText('1 value is converted to UTF-8.').waitFor();
   await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 3 changes').waitFor();
   expect((await new Writer(running.serverPort).data('/chosen/city')).text).toBe('北京');
   expect(faults).toEqual([]);
   await close();
+});
+
+// The bundler once dropped the decoders' tables, which only a built console shows.
+test('the built console imports and exports text in a multi-byte encoding', async () => {
+  const api = `${running.url}/api/clusters/local`;
+  const send = async (method: string, route: string, body?: object) => {
+    const headers = { 'content-type': 'application/json' };
+    const reply = await fetch(`${api}/${route}`, { method, headers, body: JSON.stringify(body) });
+    return (await reply.json()) as JobView;
+  };
+  const reaches = (id: string, state: JobView['state']) =>
+    until(state, async () => (await send('GET', `jobs/${id}`)).state === state || undefined);
+  await send('PUT', 'encodings', { path: '/legacy', encoding: 'gbk' });
+  const file = Buffer.from('city=北京').toString('base64');
+  const { id } = await send('POST', 'jobs', { kind: 'import', path: '/legacy', file, overwrite: true });
+  await reaches(id, 'planned');
+  await send('POST', `jobs/${id}`, {});
+  await reaches(id, 'done');
+  const exported = async (format: string) =>
+    (await fetch(`${api}/export?path=/legacy&format=${format}`)).text();
+  expect(await exported('jsonl')).toContain(Buffer.from('b1b1bea9', 'hex').toString('base64'));
+  expect(await exported('properties')).toContain('city=北京');
 });

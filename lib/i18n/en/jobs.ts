@@ -280,6 +280,8 @@ export const jobs = {
   encodings:
     'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
   lacks: '{encoding} has no {character}',
+  convertedToUtf8:
+    '{count, plural, one {# value is} other {# values are}} converted to UTF-8. If your application reads another encoding, declare it for the path first.',
   fileEncoding:
     'The file was read as {encoding}. If its text looks wrong, import it again with another encoding.',
   escaped:

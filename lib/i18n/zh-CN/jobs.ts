@@ -263,6 +263,8 @@ export const jobs: Translation<typeof source> = {
   },
   encodings: '要写入的节点中，{count, number} 个已声明编码为 {names}。',
   lacks: '{encoding} 无法表示 {character}',
+  convertedToUtf8:
+    '{count, number} 个节点的数据会转为 UTF-8 写入。如果应用按其他编码读取，请先为该路径声明编码。',
   fileEncoding: '文件按 {encoding} 读取。如有乱码，请重新导入并选择其他编码。',
   escaped: '{count, number} 个节点中的新文本会加上引号或转义，请确认应用能正确读取。',
   lacksAcls: '文件不含 ACL，新建的节点任何人都能读写。已有节点的 ACL 不变。',

@@ -28,7 +28,7 @@ import type { ParentStates } from '../checks/parent-states';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { ImportQuotas } from './import-quotas';
-import { bytesToWrite, replacesUndecoded } from './import-text';
+import { bytesToWrite, isNonAsciiText, replacesUndecoded } from './import-text';
 import type { ItemArgs } from '../items/item';
 import type { PlanBuilder } from '../planning/plan';
 import { backupTimeOf, fileHead, uploadedFile } from '../../transfer/uploads';
@@ -177,7 +177,7 @@ class ImportComparison {
     const acl = node.acl ?? (this.options.isBackup && !node.implied ? unknownAcl : undefined);
     const args = { acl, kind: node.kind, ...(await this.sourceOf(path, data)) };
     if ((await plan.addFound({ cluster: cluster.id, op: 'create', path, args, data })) === null) return false;
-    plan.facts.bytes += data?.byteLength ?? 0;
+    this.noteWritten(node, data);
     return true;
   }
 
@@ -188,6 +188,14 @@ class ImportComparison {
     if (data !== undefined) return data;
     this.plan.skip(node.path, 'encoding', lackOf(String(node.data), encoding));
     return undefined;
+  }
+
+  private noteWritten(node: TargetNode, data: Buffer | null): void {
+    const { facts } = this.plan;
+    facts.bytes += data?.byteLength ?? 0;
+    const isConverted = (facts.fileEncoding ?? 'utf-8') !== 'utf-8' && isNonAsciiText(node);
+    if (isConverted && this.encodingAt(node.path) === 'utf-8')
+      facts.convertedToUtf8 = (facts.convertedToUtf8 ?? 0) + 1;
   }
 
   private async sourceOf(target: string, data: Buffer | null): Promise<Pick<ItemArgs, 'syncedFrom'>> {
@@ -227,7 +235,7 @@ class ImportComparison {
           return plan.skip(path, 'otherEncoding');
         const args = { version: now.stat.version, czxid, ...(await this.sourceOf(path, data)) };
         await plan.addFound({ cluster, op: 'set', path, args, data, oldData: now.data }, now);
-        plan.facts.bytes += data?.byteLength ?? 0;
+        this.noteWritten(node, data);
       }
     }
     const args = { version: now.stat.aversion, czxid, acl: acl ?? undefined };

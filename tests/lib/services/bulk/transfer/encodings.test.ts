@@ -32,7 +32,8 @@ test('a plan names the encoding in which its file was read, unless the file is A
   expect((await importing('/read', 'a.properties', file)).fileEncoding).toBe('utf-8');
   expect((await importing('/read', 'a.properties', 'a=1', 'gbk')).fileEncoding).toBeUndefined();
   const chosen = await importing('/read', 'a.properties', file, 'gbk');
-  expect(chosen.fileEncoding).toBe('gbk');
+  expect(chosen).toMatchObject({ fileEncoding: 'gbk', convertedToUtf8: 1 });
+  expect((await importing('/gbk', 'a.properties', file, 'gbk')).convertedToUtf8).toBeUndefined();
   await run(chosen);
   expect(String(await valueOf('/read/a'))).toBe('平台');
 });
