@@ -62,6 +62,7 @@ export function DifferenceView({
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined) return <Skeleton className="h-16" />;
   const { left, right, places, difference } = data;
+  const encodings = { ...data.encodings, ...(data.synced && { left: data.encodings.right }) };
   const omitted = [before, after].find((image) => image !== null && image.dataOmitted !== null);
   const isNullAndEmpty =
     !omitted && difference.in.includes('value') && left?.dataLength === 0 && right?.dataLength === 0;
@@ -83,6 +84,8 @@ export function DifferenceView({
       {!omitted && isValueShown && (
         <Value
           {...bytes}
+          beforeEncoding={encodings[direction.before]}
+          encoding={encodings[direction.after]}
           beforeLabel={before === null ? t('noZnode') : labels.before}
           afterLabel={after === null ? t('noZnode') : labels.after}
         />

@@ -57,7 +57,7 @@ function bytesOf(image: NodeImage | null): Uint8Array | null {
 }
 
 function Values({
-  data: { before, after, substitutions },
+  data: { before, after, encoding = 'utf-8', substitutions },
   valueChange: Value,
 }: {
   readonly data: JobItemResponse;
@@ -75,10 +75,11 @@ function Values({
   return (
     <>
       {substitutions !== undefined && bytes.after !== null && (
-        <Substitutions value={bytes.after} substitutions={substitutions} />
+        <Substitutions value={bytes.after} encoding={encoding} substitutions={substitutions} />
       )}
       <Value
         {...bytes}
+        encoding={encoding}
         beforeLabel={t(before === null ? 'noZnode' : 'before')}
         afterLabel={t(after === null ? 'noZnode' : 'after')}
       />

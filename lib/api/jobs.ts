@@ -393,6 +393,7 @@ export const jobItemResponse = z.object({
   /** Null if the znode does not exist. */
   before: nodeImage.nullable(),
   after: nodeImage.nullable(),
+  encoding: encoding.optional(),
   /** For a sync: the replacements in the value of `after`, if that is shown. */
   substitutions: z.array(substitution).optional(),
   /** Why the operation would fail now. */

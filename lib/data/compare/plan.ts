@@ -4,8 +4,8 @@ import type { Lack } from '@/lib/data/values/encode-text';
 import { aclView } from '@/lib/protocol/acl';
 import type { Content, DifferencePart } from './contents';
 import type { PlannedLine } from './plan-file';
-import type { CompareRules } from './rules';
-import { syncedValue, type SyncRefusal } from './synced-value';
+import type { CompareRules, ValueRules } from './rules';
+import { syncedValue, type SyncedValue, type SyncRefusal } from './synced-value';
 
 /** Plans the changes that sync one znode from left to right, conditional on the compared versions. Pure. */
 
@@ -16,7 +16,7 @@ export interface Versions {
 }
 
 /** Why a difference remains: the znode is not known, belongs to a session, has another kind or TTL, or its value cannot be synced. */
-export type NotSyncedReason = 'unreadable' | 'ephemeral' | 'kind' | 'encoding' | SyncRefusal;
+export type NotSyncedReason = 'unreadable' | 'ephemeral' | 'kind' | SyncRefusal;
 
 export interface ZnodeSyncPlan {
   readonly lines: readonly PlannedLine[];
@@ -29,6 +29,16 @@ export interface ZnodeSyncPlan {
 
 const stays = (why: NotSyncedReason): ZnodeSyncPlan => ({ lines: [], stays: why });
 
+function valueFor(
+  left: Buffer | null,
+  right: Buffer | null,
+  rules: ValueRules,
+): SyncedValue | Pick<ZnodeSyncPlan, 'stays' | 'lack'> {
+  let lack: Lack | undefined;
+  const value = syncedValue(left, right, rules, (found) => (lack = found));
+  return typeof value === 'string' ? { stays: value, ...(lack && { lack }) } : value;
+}
+
 /** The line has the source's ACL, if there is one. `NewAcls` decides which it gets. */
 function planCreate(
   { path, data, acl, kind, ttlMs, isUnknown }: Content,
@@ -36,9 +46,8 @@ function planCreate(
 ): ZnodeSyncPlan {
   if (isUnknown === true) return stays('unreadable');
   if (kind === 'ephemeral') return stays('ephemeral');
-  const value = syncedValue(data, null, rules.forValue(path));
-  if (typeof value === 'string') return stays(value);
-  if (!('data' in value)) return { ...stays('encoding'), lack: value };
+  const value = valueFor(data, null, rules.forValue(path));
+  if ('stays' in value) return { lines: [], ...value };
   const { data: written, ...notes } = value;
   const line: PlannedLine = {
     op: 'create',
@@ -68,9 +77,8 @@ export function planZnodeSync(
       : [];
   const why = parts.includes('kind') ? 'kind' : null;
   if (!parts.includes('value')) return { lines: aclLines, stays: why };
-  const value = syncedValue(left.data, right.data, rules.forValue(path));
-  if (typeof value === 'string') return { lines: aclLines, stays: value };
-  if (!('data' in value)) return { lines: aclLines, stays: 'encoding', lack: value };
+  const value = valueFor(left.data, right.data, rules.forValue(path));
+  if ('stays' in value) return { lines: aclLines, ...value };
   const { data, ...notes } = value;
   return { lines: [{ op: 'set', path, data, version, czxid }, ...aclLines], stays: why, ...notes };
 }

@@ -29,8 +29,8 @@ export interface SyncedValue {
 
 /**
  * Ignored fields cannot be kept; they would come along into a new value; a value cannot be parsed to find them; a
- * substitution cannot be made exactly; its text is in a value that is not plain text; one value is text and the other may
- * be text in another encoding; packed text would have to be converted.
+ * substitution cannot be made exactly; its text is in a value that is not plain text; the encoding lacks a character; one
+ * value is text and the other may be text in another encoding; packed text would have to be converted.
  */
 export type SyncRefusal =
   | 'onPurpose'
@@ -38,8 +38,12 @@ export type SyncRefusal =
   | 'unparsed'
   | 'substitution'
   | 'undecodable'
+  | 'encoding'
   | 'otherEncoding'
   | 'packedText';
+
+/** Gets the details of the refusal `encoding`. */
+type NoteLack = (lack: Lack | undefined) => void;
 
 /** A plan lists each substitution of a value, up to this number. */
 const substitutionsMax = 10_000;
@@ -101,18 +105,19 @@ export function syncedValue(
   left: Buffer | null,
   right: Buffer | null,
   rules: ValueRules,
-): SyncedValue | SyncRefusal | Lack {
+  noteLack?: NoteLack,
+): SyncedValue | SyncRefusal {
   const isConverted = left !== null && !needsNoConversion(left, rules.encodings);
   if (isConverted && isPackedText(left, rules)) return 'packedText';
   const value =
-    isConverted || hasRules(rules) ? rewritten(left, right, rules) : { data: left, substitutions: [] };
-  if (typeof value === 'string' || !('data' in value) || !value.data || !right || rules.isRestore) return value;
+    isConverted || hasRules(rules) ? rewritten(left, right, rules, noteLack) : { data: left, substitutions: [] };
+  if (typeof value === 'string' || !value.data || !right || rules.isRestore) return value;
   const { right: encoding } = rules.encodings;
   const isMixed = mixesEncodings(value.data, right, encoding) || mixesEncodings(right, value.data, encoding);
   return isMixed ? 'otherEncoding' : value;
 }
 
-function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules): ReturnType<typeof syncedValue> {
+function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules, noteLack?: NoteLack): SyncedValue | SyncRefusal {
   const { ignored, encodings } = rules;
   const source = valueText(left, encodings.left);
   const target = valueText(right, encodings.right);
@@ -124,7 +129,7 @@ function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules)
   const read = (text: string | undefined): SelectedText | null =>
     text === undefined || ignored.length === 0 ? null : selectedIn(text, ignored);
   const own = read(replaced?.text);
-  const written = (edits: readonly Edit[]): SyncedValue | SyncRefusal | Lack => {
+  const written = (edits: readonly Edit[]): SyncedValue | SyncRefusal => {
     if (source === null || replaced === undefined) return { data: left, substitutions: [] };
     const isSameEncoding = encodings.left === encodings.right;
     // Whether a program expects a byte order mark goes with its encoding.
@@ -132,7 +137,10 @@ function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules)
     const substitutions = afterEdits(replaced.substitutions, edits, mark.length);
     const text = mark + applyEdits(replaced.text, edits);
     const bytes = isSameEncoding && text === mark + source.text ? left : encodeAs(text, encodings.right);
-    if (bytes === null) return lackOf(text, encodings.right) ?? 'substitution';
+    if (bytes === null) {
+      noteLack?.(lackOf(text, encodings.right));
+      return 'encoding';
+    }
     const data = Buffer.from(bytes);
     return {
       data,

@@ -10,7 +10,7 @@ function differsInLayout(left: Buffer | null, right: Buffer | null, rules: Value
   if (left === null || right === null || left.equals(right)) return false;
   const synced = syncedValue(left, right, rules);
   // The quotes of a substitution can depend on a choice in the review of an earlier sync.
-  if (typeof synced === 'string' || !('data' in synced) || synced.misread !== undefined) return false;
+  if (typeof synced === 'string' || synced.misread !== undefined) return false;
   return synced.data?.equals(right) === false;
 }
 

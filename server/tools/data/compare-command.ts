@@ -5,6 +5,7 @@ import { escapeChoices, keyValueFormats } from '@/lib/api/text-choices';
 import type { TextWriting } from '@/lib/api/text-writing';
 import { encodingNamed, encodings, type Encoding } from '@/lib/base/encodings';
 import { compareRules } from '@/lib/data/compare/rules';
+import type { SideDeclarations } from '@/lib/data/compare/side-encodings';
 import type { AuthParser, CommandShell } from './backup-commands';
 import type { Credential } from './cluster-client';
 import { compareContents, isPart } from './compare-contents';
@@ -33,7 +34,7 @@ interface CompareGiven extends TextWriting, Pick<AclOptions, 'newAcl'> {
   /** Undefined without --acls and --no-acls. */
   readonly acls?: boolean;
   readonly layout?: boolean;
-  readonly valueEncoding?: readonly Encoding[];
+  readonly valueEncoding?: readonly [Encoding, Encoding];
 }
 
 const collect = (text: string, before: readonly string[]): string[] => [...before, text];
@@ -43,6 +44,14 @@ function encodingOf(label: string): Encoding {
   if (encoding === null) throw new InvalidArgumentError(`Use one of ${encodings.join(', ')}.`);
   return encoding;
 }
+
+function valueEncodingsOf(text: string): [Encoding, Encoding] {
+  const [left, right, ...more] = text.split(',').map(encodingOf);
+  if (right === undefined || more.length > 0) throw new InvalidArgumentError('Name one for each side, as in gbk,utf-8.');
+  return [left!, right];
+}
+
+const declaredAs = (encoding: Encoding): SideDeclarations => ({ root: '/', declarations: [{ path: '/', encoding }] });
 
 export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: CompareShell): void {
   const sideHelp =
@@ -77,11 +86,8 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
         keyValueFormats,
       ),
     )
-    .option(
-      '--encoding <name>',
-      'of a text file that is not UTF-8 and has no byte order mark, such as gbk',
-      encodingOf,
-    )
+    .option('--encoding <name>', 'of a text file that is not UTF-8 and has no byte order mark, such as gbk', encodingOf)
+    .option('--value-encoding <a,b>', 'of the values on each side, such as gbk,utf-8; the default is utf-8', valueEncodingsOf)
     .option('--all', 'ephemerals and /zookeeper too')
     .option('--acls', 'list and sync ACLs too')
     .option('--no-acls', 'only count ACLs that differ; the default, except for two whole members')
@@ -118,12 +124,13 @@ async function runCompareCommand(
   const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
   const hasAcls = given.acls ?? (keepsAcls || comparisonDefaults.includeAcls);
   const hasLayout = given.layout ?? comparisonDefaults.includeLayout;
-  const hasOptions = all || given.acls === false || hasLayout || ignore.length + substitute.length > 0;
+  const hasOptions = all || given.acls === false || hasLayout || given.valueEncoding !== undefined || ignore.length + substitute.length > 0;
   if (![a, b].some(isPart) && !hasOptions && file === undefined) {
     if ((await runCompare([a, b], common, out)) > 0) shell.markFailed();
     return;
   }
-  const rules = compareRules(ignore, substitute, given);
+  const [left, right] = given.valueEncoding?.map(declaredAs) ?? [];
+  const rules = compareRules(ignore, substitute, { ...given, sides: left && right && { left, right } });
   const plan =
     file === undefined
       ? null

@@ -99,7 +99,9 @@ async function withPairs<Result>(
   const sorted = [new SortedSide(file), new SortedSide(file)] as const;
   const sources: Source[] = [];
   try {
-    for (const name of names) sources.push(await openSource(name, options));
+    const { left: first, right: second } = options.rules.encodingsAt('/');
+    for (const [index, name] of names.entries())
+      sources.push(await openSource(name, { ...options, valueEncoding: index === 0 ? first : second }));
     for (const [index, into] of sorted.entries()) {
       for await (const batch of sources[index]!.batches) await into.add(batch);
       await into.finish();

@@ -30,6 +30,8 @@ export interface SourceOptions {
   readonly upTo: bigint;
   /** For a file that is neither UTF-8 nor has a byte order mark. */
   readonly encoding?: Encoding | undefined;
+  /** The encoding of this side's values. */
+  readonly valueEncoding?: Encoding;
   readonly printError: (sentence: string) => void;
 }
 
@@ -99,14 +101,14 @@ async function folderSource(
   return { batches: [contents()], root, scope: BackupScope.whole, unread: new Set() };
 }
 
-function fileSource({ name, path }: LocalSource, { printError, encoding }: SourceOptions): Source {
+function fileSource({ name, path }: LocalSource, options: SourceOptions): Source {
+  const { printError, encoding, valueEncoding = 'utf-8' } = options;
   const source: Source = { batches: contents(), root: path, scope: BackupScope.whole, unread: new Set() };
   async function* contents(): AsyncGenerator<readonly Content[]> {
     try {
-      const { root, hasAcls, parts, scope } = await openFileSide(name, name, {
-        encoding,
-        encodingOption: '--encoding',
-      });
+      const { root, hasAcls, holdsText, parts, scope } = await openFileSide(name, name, { encoding, encodingOption: '--encoding' });
+      if (holdsText && valueEncoding !== 'utf-8')
+        throw new StorageError(`${name} is a file of text, so its --value-encoding is utf-8, not ${valueEncoding}. The encoding of the file itself is --encoding.`);
       if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
       for await (const part of partsWithin(parts, path)) {
         for (const one of part.unread) source.unread.add(one);

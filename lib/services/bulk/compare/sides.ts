@@ -58,11 +58,13 @@ function fileSide(
   const { path } = side;
   const state: SideState = { ...newSideState(side), file: { name, root: null } };
   const encoding = side.kind === 'upload' ? side.encoding : undefined;
+  let holdsText = false;
   let covered = BackupScope.whole;
   const read = async (file: string, into: SideWriter): Promise<void> => {
     try {
       for await (const { head, chunk, scope } of parseFile('comparedParts', { file, name, path, encoding })) {
         state.hasAcls = head.hasAcls;
+        holdsText = head.holdsText;
         state.file = { name, root: head.root };
         if (into.cancelled()) return;
         if (scope !== null) covered = new BackupScope(scope).within(path);
@@ -85,6 +87,7 @@ function fileSide(
     masks,
     sees: () => true,
     seesBelow: () => true,
+    holdsText: () => holdsText,
     covers: (one) => covered.covers(one),
     read: (into) => withFile(into, (file) => read(file, into)),
   };

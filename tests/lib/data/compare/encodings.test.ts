@@ -5,6 +5,8 @@ import { fieldDifferences } from '@/lib/data/compare/field-differences';
 import { previewOfValues } from '@/lib/data/compare/preview';
 import { compareRules } from '@/lib/data/compare/rules';
 import { syncedValue } from '@/lib/data/compare/synced-value';
+import { relationOf } from '@/lib/data/compare/value-relation';
+import type { Encoding } from '@/lib/base/encodings';
 import { toLegacy } from '../../../support/legacy-encodings';
 
 /** Comparison and sync of values that are not UTF-8. */
@@ -14,53 +16,62 @@ const latin = (text: string): Buffer => toLegacy(text, 'latin1');
 const utf8 = (text: string): Buffer => Buffer.from(text);
 const raw = (text: string): Buffer => Buffer.from(text, 'latin1');
 const host = 'db-staging=db-prod';
-const rulesOf = (rule: string) => compareRules(['#$.name'], [rule]).forValue('/a');
+type Sides = readonly [left: Encoding, right: Encoding];
+const declared = (encoding: Encoding) => ({ root: '/', declarations: [{ path: '/', encoding }] });
+const rulesIn = ([left, right]: Sides, ignore: string[] = [], substitute: string[] = []) =>
+  compareRules(ignore, substitute, { sides: { left: declared(left), right: declared(right) } }).forValue('/a');
+const inGbk: Sides = ['gbk', 'gbk'];
+const toGbk: Sides = ['utf-8', 'gbk'];
+const fromGbk: Sides = ['gbk', 'utf-8'];
+const undeclared: Sides = ['utf-8', 'utf-8'];
+const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
-test.each<[string, Buffer, Buffer | null, string, Buffer | string]>([
-  ['GBK', gbk('# 数据源\r\nurl: db-staging'), null, host, gbk('# 数据源\r\nurl: db-prod')],
-  ['Latin-1', latin('a.b=Größe db-staging'), utf8('a.b=ü'), host, latin('a.b=Größe db-prod')],
-  ['a Chinese rule', gbk('env: 测试库'), gbk('env: 北京'), '测试=生产', gbk('env: 生产库')],
-  ['a second byte that is a letter', gbk('a: 数据源配置誨b db'), null, 'db=x', gbk('a: 数据源配置誨b x')],
-  ['ASCII and a new text', utf8('a: x'), gbk('a: 测试'), 'x=北京', gbk('a: 北京')],
-  [
-    'ASCII and an ignored field',
-    utf8('a: 2\nname: x'),
-    gbk('a: 1\nname: 生产'),
-    host,
-    gbk('a: 2\nname: 生产'),
-  ],
-  [
-    'ASCII from another encoding',
-    gbk('a: 测试\nname: x'),
-    utf8('a: 北京\nname: y'),
-    host,
-    gbk('a: 测试\nname: y'),
-  ],
-  ['UTF-8 into GBK', gbk('a: 测试\nname: x'), utf8('a: 1\nname: 生产'), host, 'onPurpose'],
-  ['GBK into UTF-8', utf8('a: 测试\nname: x'), gbk('a: 1\nname: 生产'), host, 'onPurpose'],
-  ['GBK into Latin-1', latin('a: Größe\nname: x'), gbk('a: 1\nname: 生产'), host, 'onPurpose'],
-  ['a missing character', latin('a: Größe x'), null, 'x=北京', 'encoding'],
-  ['GBK that would read as UTF-8', gbk('a: 测试'), null, '测试=模式', 'substitution'],
+test.each<[string, Sides, Buffer, Buffer | null, string, Buffer | string]>([
+  ['GBK', inGbk, gbk('# 数据源\r\nurl: db-staging'), null, host, gbk('# 数据源\r\nurl: db-prod')],
+  ['Latin-1', ['iso-8859-1', 'utf-8'], latin('a.b=Größe db-staging'), utf8('a.b=ü'), host, utf8('a.b=Größe db-prod')],
+  ['a Chinese rule', inGbk, gbk('env: 测试库'), gbk('env: 北京'), '测试=生产', gbk('env: 生产库')],
+  ['a second byte that is a letter', inGbk, gbk('a: 誨b db'), null, 'db=x', gbk('a: 誨b x')],
+  ['ASCII and a new text', toGbk, utf8('a: x'), gbk('a: y'), 'x=北京', gbk('a: 北京')],
+  ['an ignored field in UTF-8', fromGbk, gbk('a: 测试\nname: x'), utf8('a: 1\nname: 生产'), host, utf8('a: 测试\nname: 生产')],
+  ['an ignored field in GBK', toGbk, utf8('a: 测试\nname: x'), gbk('a: 1\nname: 生产'), host, gbk('a: 测试\nname: 生产')],
+  ['a missing character', ['gbk', 'iso-8859-1'], gbk('a: 北京'), null, host, 'encoding'],
+  ['GBK that is also valid UTF-8', inGbk, gbk('a: 测试'), null, '测试=模式', raw('a: \xc4\xa3\xca\xbd')],
+  ['a byte order mark on the left', ['utf-16le', 'gbk'], utf16('\ufeffa: 测试'), null, host, gbk('a: 测试')],
+  ['a byte order mark on the right', ['gbk', 'utf-16le'], gbk('a: 1'), utf16('\ufeffa: 2'), host, utf16('\ufeffa: 1')],
+  ['packed text', fromGbk, gzipSync(gbk('a: 测试')), null, host, 'packedText'],
+  ['a rule for undeclared GBK', undeclared, gbk('# 数据源\r\nurl: db-staging'), null, host, 'undecodable'],
   [
     'XML',
+    inGbk,
     gbk('<?xml version="1.0" encoding="GBK"?><a b="数据源">db-staging</a>'),
     null,
     '#$.a: db-staging=生产',
     gbk('<?xml version="1.0" encoding="GBK"?><a b="数据源">生产</a>'),
   ],
-])('a sync writes one encoding, or leaves the value out: %s', (_, left, right, rule, expected) => {
-  const value = syncedValue(left, right, rulesOf(rule));
+])('a sync writes the encoding of the target, or leaves the value out: %s', (name, sides, left, right, rule, expected) => {
+  const rules = rulesIn(sides, name.includes('ignored') ? ['#$.name'] : [], [rule]);
+  const value = syncedValue(left, right, rules);
   expect(typeof value === 'string' ? value : value.data).toEqual(expected);
-  if (typeof expected !== 'string') expect(isSameValue(left, expected, rulesOf(rule))).toBe(true);
+  if (typeof expected !== 'string') expect(relationOf(left, expected, rules)).toBe('same');
+});
+
+test.each<[string, Sides, Buffer, Buffer, boolean]>([
+  ['UTF-8 over undeclared GBK', undeclared, utf8('a: 测试'), gbk('a: 生产'), false],
+  ['undeclared GBK over UTF-8', undeclared, gbk('a: 测试'), utf8('a: 生产'), false],
+  ['declared over undeclared GBK', fromGbk, gbk('a: 测试'), gbk('a: 生产'), false],
+  ['ASCII over undeclared GBK', undeclared, utf8('a: 1'), gbk('a: 生产'), true],
+  ['undeclared GBK on both sides', undeclared, gbk('a: 测试'), gbk('a: 生产'), true],
+  ['undeclared over declared GBK', toGbk, gbk('a: 测试'), gbk('a: 生产'), true],
+])('a sync mixes no encodings, unless it restores: %s', (_, sides, left, right, isCopied) => {
+  const copy = { data: left, substitutions: [] };
+  expect(syncedValue(left, right, rulesIn(sides))).toEqual(isCopied ? copy : 'otherEncoding');
+  if (sides === undeclared) expect(syncedValue(left, right, { ...rulesIn(sides), isRestore: true })).toEqual(copy);
 });
 
 const packings: [string, (text: string) => Buffer][] = [
   ['a NUL', (text) => utf8(`${text}\0`)],
   ['an invalid byte', (text) => raw(`\x81 ${text}`)],
-  [
-    'a character of four bytes in GB 18030',
-    (text) => Buffer.concat([gbk(`数据源配置数据源配置 ${text}`), raw('\x94\x39\xfc\x36')]),
-  ],
+  ['undeclared GBK', (text) => gbk(`数据源配置 ${text}`)],
   ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['gzip', (text) => gzipSync(`${text} ${text}`)],
   ['gzip with escapes', (text) => gzipSync(`{"a": "${text.replace('-', '\\u002d')}"}`)],
@@ -82,7 +93,7 @@ test.each(packings)('a value with %s is left out only if it contains the text of
 
 test('a value is left out if it has the text of a rule in a second encoding', () => {
   const mixed = Buffer.concat([gbk('# 数据源配置数据源配置\nenv: '), utf8('测试')]);
-  expect(syncedValue(mixed, null, compareRules([], ['测试=生产']).forValue('/a'))).toBe('undecodable');
+  expect(syncedValue(mixed, null, rulesIn(inGbk, [], ['测试=生产']))).toBe('undecodable');
 });
 
 test.each([
@@ -94,23 +105,14 @@ test.each([
   expect([synced(false), synced(), synced(true)]).toMatchObject([{ data }, 'undecodable', 'undecodable']);
 });
 
-test('the same text in two encodings differs, and the list says why', () => {
-  const rules = compareRules([], []).forValue('/a');
+test('the same text in two declared encodings is equal, and the same bytes need not be', () => {
   const text = '# 数据源\na: 1';
-  expect(isSameValue(gbk(text), utf8(text), rules)).toBe(false);
-  expect(isSameValue(gbk(text), utf8('a: 1'), rules)).toBe(true);
-  expect(isSameValue(gbk('{"a":"数据源配置誠","b":1}'), gbk('{"b": 1, "a": "数据源配置誠"}'), rules)).toBe(
-    true,
-  );
-  expect(fieldDifferences('/a', gbk(text), utf8(text), rules)).toMatchObject([
-    { left: 'YAML (GBK)', right: 'YAML (UTF-8)' },
-  ]);
-  expect(previewOfValues(latin('Größe der Bücher'), utf8('Größe der Bücher'))).toMatchObject({
-    left: 'Latin-1',
-    right: 'UTF-8',
-  });
-  expect(fieldDifferences('/a', gbk('a: 测试'), gbk('a: 生产'), rules)).toMatchObject([
-    { left: '测试', right: '生产' },
-  ]);
-  expect(previewOfValues(gbk('测试'), gbk('生产'))).toMatchObject({ left: '测试', right: '生产' });
+  expect(isSameValue(gbk(text), utf8(text), rulesIn(fromGbk))).toBe(true);
+  expect(isSameValue(gbk(text), utf8(text), rulesIn(undeclared))).toBe(false);
+  expect(isSameValue(utf8('测试'), utf8('测试'), rulesIn(toGbk))).toBe(false);
+  expect(isSameValue(gbk('测试'), gbk('测试'), rulesIn(toGbk))).toBe(true);
+  expect(isSameValue(gbk('{"a":"誠","b":1}'), gbk('{"b": 1, "a": "誠"}'), rulesIn(inGbk))).toBe(true);
+  const difference = { left: '测试', right: '生产' };
+  expect(fieldDifferences('/a', gbk('a: 测试'), utf8('a: 生产'), rulesIn(fromGbk))).toMatchObject([difference]);
+  expect(previewOfValues(gbk('测试'), utf8('生产'), rulesIn(fromGbk).encodings)).toMatchObject(difference);
 });

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { isSameValue } from '@/lib/data/compare/contents';
 import { compareRules, type ValueRules } from '@/lib/data/compare/rules';
 import { syncedValue } from '@/lib/data/compare/synced-value';
+import { encodingNamed } from '@/lib/base/encodings';
 import {
   fromLegacy,
   legacyEncodings,
@@ -63,7 +64,7 @@ function productIn(encoding: LegacyEncoding): Subject {
   const encoded = (input: Input): [Buffer, Buffer, ValueRules] => [
     toLegacy(input.left, encoding),
     toLegacy(input.right, encoding),
-    argumentsOf(input)[2],
+    { ...argumentsOf(input)[2], encodings: { left: encodingNamed(encoding)!, right: encodingNamed(encoding)! } },
   ];
   return {
     isSame: (input) => isSameValue(...encoded(input)),

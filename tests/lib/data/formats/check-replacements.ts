@@ -4,6 +4,7 @@ import { Matcher } from '@/lib/data/parser-process/match';
 import { PatternMatcher } from '@/lib/data/parser-process/patterns';
 import { replaceInValue } from '@/lib/data/parser-process/replace';
 import { ZnodeFilter } from '@/server/tree/text-filter';
+import { encodingNamed, type Encoding } from '@/lib/base/encodings';
 import { Random } from '../../../sim/random';
 import {
   canEncode,
@@ -30,14 +31,21 @@ const needles = [
 const others = [' ', ' ', 'some words', '5355', '\\', '#', '=', '\t', '\n', '"', "'", ', ', '<', '库'];
 const replacements = ['new', 'new-db:3307', '发货', 'a new/😀'];
 
+const rulesFor = (from: string, to: string, encoding: Encoding) => ({
+  ignored: [],
+  inFields: [],
+  everywhere: [{ from, to }],
+  encodings: { left: encoding, right: encoding },
+});
+
 export async function isFound(text: string, data: Buffer): Promise<boolean> {
   const wanted = { text, places: ['value'], matchCase: false } as const;
   const matcher = new Matcher(wanted);
   return (
     new ZnodeFilter({ ...wanted, inName: false, inPath: false, kept: [] }).mayMatchValue(data) &&
-    matcher.simple('/a', data) !== null &&
-    (await matcher.decoding('/a', data, null)) !== null &&
-    (await new PatternMatcher(wanted).matches([{ path: '/a', data, schema: null }]))[0] !== null
+    matcher.simple('/a', data, 'utf-8') !== null &&
+    (await matcher.decoding('/a', data, { schema: null, encoding: 'utf-8' })) !== null &&
+    (await new PatternMatcher(wanted).matches([{ path: '/a', data, schema: null, encoding: 'utf-8' as const }]))[0] !== null
   );
 }
 
@@ -53,19 +61,19 @@ export async function checkEncodings(write: (value: string) => string): Promise<
     if (!/\P{ASCII}/u.test(stored)) continue;
     const replacement = random.pick([...replacements, ...fitting(['für'])]);
     const context = `FIELD_SEEDS=${seed}: ${JSON.stringify(text)} in ${encoding}\n${stored}`;
-    const changed = async (data: Buffer) =>
+    const changed = async (data: Buffer, declared: Encoding) =>
       [
         await replaceInValue(
           { text, replacement, syntax: 'text', matchCase: true },
-          { path: '/a', data, schema: null },
+          { path: '/a', data, schema: null, encoding: declared },
           1e6,
         ),
-        syncedValue(data, null, { ignored: [], inFields: [], everywhere: [{ from: text, to: replacement }] }),
+        syncedValue(data, null, rulesFor(text, replacement, declared)),
       ].map((result) =>
         typeof result === 'string' ? result : 'skipped' in result ? result.skipped : result.data!,
       );
-    const results = await changed(toLegacy(stored, encoding));
-    for (const [index, inUtf8] of (await changed(Buffer.from(stored))).entries()) {
+    const results = await changed(toLegacy(stored, encoding), encodingNamed(encoding)!);
+    for (const [index, inUtf8] of (await changed(Buffer.from(stored), 'utf-8')).entries()) {
       const result = results[index]!;
       const isWritable = typeof inUtf8 === 'string' || canEncode(String(inUtf8), encoding);
       expect(typeof result === 'string' ? result : fromLegacy(result, encoding), context).toBe(
@@ -97,10 +105,10 @@ export async function checkReplacements(
     const results = [
       await replaceInValue(
         { text, replacement, syntax: 'text', matchCase: true },
-        { path: '/a', data, schema: null },
+        { path: '/a', data, schema: null, encoding: 'utf-8' as const },
         1e6,
       ),
-      syncedValue(data, null, { ignored: [], inFields: [], everywhere: [{ from: text, to: replacement }] }),
+      syncedValue(data, null, rulesFor(text, replacement, 'utf-8')),
     ];
     // A rule does not match a part of a number.
     for (const result of value.includes('33065') ? results.slice(0, 1) : results) {

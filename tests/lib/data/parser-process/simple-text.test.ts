@@ -5,6 +5,7 @@ import { Matcher } from '@/lib/data/parser-process/match';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { readValue } from '@/lib/data/values/read';
 import { ZnodeFilter } from '@/server/tree/text-filter';
+import { encodings } from '@/lib/base/encodings';
 import { Random } from '../../../sim/random';
 
 /** A search skips the parser for most values. It must not miss a text that the parser would find. */
@@ -52,7 +53,12 @@ test('the fast path decodes values as the parser does, and the filter keeps ever
     let { bytes } = sample;
     for (let left = round < samples.length ? 0 : random.int(1, 3); left > 0; left -= 1)
       bytes = random.pick(changes)(bytes);
-    const text = simpleTextOf(bytes);
+    const encoding = random.pick(encodings);
+    const declared = simpleTextOf(bytes, encoding);
+    const value = await readValue(bytes, { ...sample, encoding });
+    if (declared !== undefined)
+      expect([declared, declared === null], `${encoding} ${bytes.toString('hex')}`).toEqual([value.text, value.isUndecoded]);
+    const text = simpleTextOf(bytes, 'utf-8');
     counts[text === undefined ? 'parser' : text === null ? 'none' : 'text'] += 1;
     const parsed = (await readValue(bytes, sample)).text;
     if (text !== undefined) expect(text, bytes.toString('hex')).toBe(parsed);
@@ -83,7 +89,7 @@ test('the filter passes every name and path that matches as stored or as shown',
         ['name', true],
         ['path', false],
       ] as const) {
-        if (new Matcher({ text, places: [place], matchCase }).simple(path, null) === null) continue;
+        if (new Matcher({ text, places: [place], matchCase }).simple(path, null, 'utf-8') === null) continue;
         const filter = new ZnodeFilter({
           text,
           matchCase,

@@ -5,12 +5,14 @@ import type { JobItemResponse } from '@/lib/api/jobs';
 import { valueBytesEager } from '@/lib/api/znodes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { encodingAt } from '@/lib/services/core/clusters/encodings';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { imageOf, readParts } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
 import { afterOf, beforeOf, checkItem, prepareItem, type ItemFailure } from '../items/apply';
 import type { JobItem } from '../items/item';
+import { configured } from '../checks/value-sources';
 import { JobGate } from '../lifecycle/job-gate';
 import { findJob, jobs } from '../lifecycle/registry';
 import { takesCurrentValue } from '../running/live-sources';
@@ -27,18 +29,21 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
     return { item: row, isKnown: true, before: null, after: null, fault: null };
   if (item === null || row === undefined)
     throw new ApiError('UNKNOWN_JOB', `The job has no item ${seq}.`, { id, seq });
+  // The cluster of a finished item may have been removed since.
+  const target = configured(item.cluster);
+  const encoding = target && encodingAt(target, item.path);
   if (row.state !== 'pending') {
     const kept = journal().findItem(job.id, item);
     const isKnown = kept !== null && (kept.before !== null || kept.after !== null);
     const [before, after] = await gated(gate, item, kept?.before ?? null, kept?.after ?? null);
-    return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
+    return { item: row, isKnown, before, after, encoding, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
   const preview = await withApiErrors(session, item.path, () =>
     previewItem(item, takesCurrentValue(job, item)),
   );
   const [before, after] = await gated(gate, item, preview.before, preview.after);
-  return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
+  return { item: row, isKnown: true, before, after, encoding, fault: preview.fault, ...substitutionsIn(after, item) };
 }
 
 interface Preview {

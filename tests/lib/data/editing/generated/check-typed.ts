@@ -61,6 +61,7 @@ export async function checkTypedYaml(judges: readonly Reader[]): Promise<void> {
     else check(String(kept.data));
 
     const substituted = syncedValue(Buffer.from(base), null, {
+      encodings: { left: 'utf-8', right: 'utf-8' },
       ignored: [],
       inFields: [],
       everywhere: [{ from: 'OLD', to: typed }],

@@ -15,9 +15,13 @@ import { asUser, rulesWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
+const encodings = [
+  { path: '/encodings', encoding: 'gbk' },
+  { path: '/encodings/latin', encoding: 'iso-8859-1' },
+] as const;
 const scene = serviceScene(
   'replace',
-  (port) => [cluster('c', [port], { juteMaxBuffer: 50_000 })],
+  (port) => [cluster('c', [port], { juteMaxBuffer: 50_000, encodings })],
   rulesWith([{ name: 'all', who: ['*'], can: ['all'] }], { masked: [{ paths: ['/*/secret'] }] }),
 );
 const headers = asUser('ann');
@@ -191,7 +195,9 @@ test('a replacement writes the encoding of each value, and names a value that la
   const broken = await plan({ ...request, replacement: '"', escapes: 'never' });
   expect(broken.brokenFormats!.listed).toEqual([{ path: '/encodings/gbk', format: 'JSON' }]);
   const planned = await plan({ ...request, replacement: '生产库' });
-  expect(reasons(planned)).toEqual({ '/encodings/latin': 'encoding' });
+  const lack = { encoding: 'iso-8859-1', character: '生 (U+751F)' };
+  expect(planned.left).toEqual([{ path: '/encodings/latin', why: 'encoding', lack }]);
+  expect(planned.encodings).toEqual({ count: 1, listed: [{ path: '/encodings/gbk', encoding: 'gbk' }] });
   await run(planned);
   expect(await valuesIn('/encodings', ['gbk', 'latin'])).toEqual({
     gbk: gbk('生产库').toString('hex'),

@@ -36,6 +36,7 @@ beforeEach(async () => {
 
     id: `c${(serial += 1)}`,
     label: 'c',
+    encodings: [],
     color: 'blue',
     production: false,
     readOnly: false,

@@ -33,8 +33,8 @@ async function search(body: SearchBody, of = 'c'): Promise<SearchView> {
 }
 async function matchOf(wanted: SearchCriteria, path: string, data: Buffer | null) {
   const matcher = new Matcher(wanted);
-  const match = matcher.simple(path, data);
-  return match === undefined ? matcher.decoding(path, data!, null) : match;
+  const match = matcher.simple(path, data, 'utf-8');
+  return match === undefined ? matcher.decoding(path, data!, { schema: null, encoding: 'utf-8' }) : match;
 }
 const pathsOf = ({ results }: SearchView) => results.map(({ path }) => path);
 
@@ -107,7 +107,7 @@ test('matches URL-decoded names and decompressed or decoded values', async () =>
   const packed = gzipSync(gzipSync('{"segment":"seg_0"}'));
   expect(await find('SEG_0', 'value', '/x', packed)).toMatchObject({ excerpt: '{"segment":"seg_0"}' });
   const gbk = Buffer.from('cfb5cdb3ceacbba4', 'hex');
-  expect(await find('维护', 'value', '/x', gbk)).toMatchObject({ excerpt: '系统维护' });
+  expect(await find('维护', 'value', '/x', gbk)).toMatchObject({ places: [], isUndecoded: true });
   expect(await find('absent', 'value', '/x', packed)).toBeNull();
 });
 
