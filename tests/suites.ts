@@ -54,7 +54,7 @@ export const suites: Record<string, Suite> = {
         explorer edges places marks tabs reader hex protobuf znode-status form-input readable-names
         hostile-names rows`,
       interop: 'console-forms tree-copy value-parsers',
-      field: 'console-names console-trees',
+      field: 'console-names console-trees console-encodings',
     },
   },
   pages: {

@@ -19,7 +19,9 @@ export function ReadingList({ readings, onChoose }: ReadingListProps) {
             onClick={() => onChoose(encoding)}
             className="flex min-h-7 w-full items-center gap-3 rounded-base px-2 text-left -outline-offset-2 hover:bg-hover"
           >
-            <span className="w-28 shrink-0 text-sm font-medium text-accent-text">{encodingName(encoding)}</span>{' '}
+            <span className="w-28 shrink-0 text-sm font-medium text-accent-text">
+              {encodingName(encoding)}
+            </span>{' '}
             <span translate="no" className="truncate font-mono text-sm text-ink">
               {start}
             </span>

@@ -87,10 +87,14 @@ export const searchView = z.object({
   masked: z.int().describe('The unreadable znodes whose values are masked'),
   undecoded: z
     .int()
-    .describe('The values that are in no known format and not valid in their encoding. A match can be missed there'),
+    .describe(
+      'The values that are in no known format and not valid in their encoding. A match can be missed there',
+    ),
   skipped: z
     .object({ masked: z.array(z.string()), unreadable: z.array(z.string()), undecoded: z.array(z.string()) })
-    .describe(`Up to ${skippedPathsMax} paths each: masked znodes, other unreadable ones, and undecoded values`),
+    .describe(
+      `Up to ${skippedPathsMax} paths each: masked znodes, other unreadable ones, and undecoded values`,
+    ),
   expected: z
     .int()
     .nullable()

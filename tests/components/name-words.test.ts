@@ -9,7 +9,8 @@ import { Matcher } from '@/lib/data/parser-process/match';
 
 const service = 'com.example.member.api.IMemberAddressService';
 const searchFinds = (name: string, text: string, words: boolean): boolean =>
-  new Matcher({ text, places: ['name'], matchCase: false, words }).simple(`/dubbo/${name}`, null, 'utf-8') !== null;
+  new Matcher({ text, places: ['name'], matchCase: false, words }).simple(`/dubbo/${name}`, null, 'utf-8') !==
+  null;
 /** The answers of the palette, of the tree's loaded folders and of the search in closed ones. */
 const answers = (name: string, text: string): boolean[] => [
   nameRanker(text)(name) !== null,

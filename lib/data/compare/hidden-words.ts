@@ -59,5 +59,8 @@ export function hidesWords(data: Uint8Array, source: ValueText | null, rules: Va
   if (unpacked === null || (unpacked.stuck !== null && unpacked.stuck !== 'java'))
     return skipsDoubtful(rules);
   const { inner, layers } = unpacked;
-  return (source === null || layers.length > 0) && isInBinary(inner, encodingInside(layers, rules.encodings.left), rules);
+  return (
+    (source === null || layers.length > 0) &&
+    isInBinary(inner, encodingInside(layers, rules.encodings.left), rules)
+  );
 }

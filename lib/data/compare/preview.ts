@@ -12,7 +12,9 @@ export function previewOfValues(
   encodings: PairEncodings,
 ): DifferencePreview | null {
   const [ours, theirs] = [left, right].map((data, at) =>
-    data === undefined ? undefined : valueText(data ?? new Uint8Array(), encodings[at === 0 ? 'left' : 'right']),
+    data === undefined
+      ? undefined
+      : valueText(data ?? new Uint8Array(), encodings[at === 0 ? 'left' : 'right']),
   );
   if (ours === null || theirs === null) return null;
   const [one, other] = [ours, theirs].map((value) => value && value.mark + value.text);

@@ -14,7 +14,10 @@ const hasText = (field: Field, words: RegExp): boolean =>
   field.kind === 'scalar' ? field.text.search(words) >= 0 : field.children.some((one) => hasText(one, words));
 
 /** Returns the rules of a probe that match its value, or that could match a part of it that cannot be parsed. Pure. */
-export function matchingRules({ path, data, encoding, rules }: RuleProbe, { listed }: CompareRules): number[] {
+export function matchingRules(
+  { path, data, encoding, rules }: RuleProbe,
+  { listed }: CompareRules,
+): number[] {
   const value = valueText(data, encoding);
   const patterns = rules.flatMap((at) => listed[at]!.field ?? []);
   const selection = value === null || patterns.length === 0 ? null : selectedIn(value.text, patterns);
@@ -36,7 +39,14 @@ export function matchingRules({ path, data, encoding, rules }: RuleProbe, { list
     if (field !== null && !mayHaveUnparsed(field)) return false;
     if (value !== null && (stored ??= new StoredText(value.text, { path })).has(words)) return true;
     const encodings = { left: encoding, right: encoding };
-    const only = { path, encodings, ignored: [], inFields: [], everywhere: [replacement], skipDoubtful: true };
+    const only = {
+      path,
+      encodings,
+      ignored: [],
+      inFields: [],
+      everywhere: [replacement],
+      skipDoubtful: true,
+    };
     return hidesWords(data, value, only);
   };
   return rules.filter((at) => matches(listed[at]!));

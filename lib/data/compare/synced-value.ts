@@ -110,14 +110,21 @@ export function syncedValue(
   const isConverted = left !== null && !needsNoConversion(left, rules.encodings);
   if (isConverted && isPackedText(left, rules)) return 'packedText';
   const value =
-    isConverted || hasRules(rules) ? rewritten(left, right, rules, noteLack) : { data: left, substitutions: [] };
+    isConverted || hasRules(rules)
+      ? rewritten(left, right, rules, noteLack)
+      : { data: left, substitutions: [] };
   if (typeof value === 'string' || !value.data || !right || rules.isRestore) return value;
   const { right: encoding } = rules.encodings;
   const isMixed = mixesEncodings(value.data, right, encoding) || mixesEncodings(right, value.data, encoding);
   return isMixed ? 'otherEncoding' : value;
 }
 
-function rewritten(left: Buffer | null, right: Buffer | null, rules: ValueRules, noteLack?: NoteLack): SyncedValue | SyncRefusal {
+function rewritten(
+  left: Buffer | null,
+  right: Buffer | null,
+  rules: ValueRules,
+  noteLack?: NoteLack,
+): SyncedValue | SyncRefusal {
   const { ignored, encodings } = rules;
   const source = valueText(left, encodings.left);
   const target = valueText(right, encodings.right);

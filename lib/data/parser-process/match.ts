@@ -116,7 +116,9 @@ export class Matcher {
     const { text, form, layers } = value;
     // The second byte of a character in GBK can be an ASCII letter.
     const isPlain = form !== null && isEncoding(form) && layers.length === 0;
-    const stored = isPlain ? text! : Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
+    const stored = isPlain
+      ? text!
+      : Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
     if (text === null) return this.excerptInBytes(path, data, stored);
     const asStored = this.excerptIn(stored);
     if (asStored !== null && form !== 'schema' && !this.hidesSecrets) return asStored;

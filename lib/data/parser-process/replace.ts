@@ -22,11 +22,7 @@ export type ReplacedValue =
   | Skipped
   | { readonly data: Buffer; readonly misread: Misread | null; readonly isEscaped: boolean };
 
-function insertionsIn(
-  text: StoredText,
-  wanted: Replacement,
-  lengthMax: number,
-): Insertion[] | Skipped {
+function insertionsIn(text: StoredText, wanted: Replacement, lengthMax: number): Insertion[] | Skipped {
   const pattern = compilePattern(wanted, 'value');
   const storedMatch = ({ start, end }: TextMatch): TextMatch | undefined =>
     [...matchesIn(text.stored, pattern, { start, end })].find(

@@ -16,7 +16,8 @@ export function ruleFinder<Rule extends { readonly path: string }>(
     .toSorted((one, other) => other.wanted.length - one.wanted.length || one.wildcards - other.wildcards);
   return (path) => {
     const names = pathNames(path);
-    const fits = (name: string, at: number): boolean => name === names[at] || (name === '*' && at < names.length);
+    const fits = (name: string, at: number): boolean =>
+      name === names[at] || (name === '*' && at < names.length);
     return ordered.find(({ wanted }) => wanted.every(fits))?.rule ?? null;
   };
 }

@@ -47,11 +47,15 @@ function encodingOf(label: string): Encoding {
 
 function valueEncodingsOf(text: string): [Encoding, Encoding] {
   const [left, right, ...more] = text.split(',').map(encodingOf);
-  if (right === undefined || more.length > 0) throw new InvalidArgumentError('Name one for each side, as in gbk,utf-8.');
+  if (right === undefined || more.length > 0)
+    throw new InvalidArgumentError('Name one for each side, as in gbk,utf-8.');
   return [left!, right];
 }
 
-const declaredAs = (encoding: Encoding): SideDeclarations => ({ root: '/', declarations: [{ path: '/', encoding }] });
+const declaredAs = (encoding: Encoding): SideDeclarations => ({
+  root: '/',
+  declarations: [{ path: '/', encoding }],
+});
 
 export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: CompareShell): void {
   const sideHelp =
@@ -86,8 +90,16 @@ export function addCompareCommand(zkData: Command, authOf: AuthParser, shell: Co
         keyValueFormats,
       ),
     )
-    .option('--encoding <name>', 'of a text file that is not UTF-8 and has no byte order mark, such as gbk', encodingOf)
-    .option('--value-encoding <a,b>', 'of the values on each side, such as gbk,utf-8; the default is utf-8', valueEncodingsOf)
+    .option(
+      '--encoding <name>',
+      'of a text file that is not UTF-8 and has no byte order mark, such as gbk',
+      encodingOf,
+    )
+    .option(
+      '--value-encoding <a,b>',
+      'of the values on each side, such as gbk,utf-8; the default is utf-8',
+      valueEncodingsOf,
+    )
     .option('--all', 'ephemerals and /zookeeper too')
     .option('--acls', 'list and sync ACLs too')
     .option('--no-acls', 'only count ACLs that differ; the default, except for two whole members')
@@ -124,7 +136,12 @@ async function runCompareCommand(
   const { plan: file, new: isNewOnly = false, keepAcls: keepsAcls = false } = given;
   const hasAcls = given.acls ?? (keepsAcls || comparisonDefaults.includeAcls);
   const hasLayout = given.layout ?? comparisonDefaults.includeLayout;
-  const hasOptions = all || given.acls === false || hasLayout || given.valueEncoding !== undefined || ignore.length + substitute.length > 0;
+  const hasOptions =
+    all ||
+    given.acls === false ||
+    hasLayout ||
+    given.valueEncoding !== undefined ||
+    ignore.length + substitute.length > 0;
   if (![a, b].some(isPart) && !hasOptions && file === undefined) {
     if ((await runCompare([a, b], common, out)) > 0) shell.markFailed();
     return;

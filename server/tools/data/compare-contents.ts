@@ -89,7 +89,7 @@ function readSide(name: string, source: Source, sorted: SortedSide): ReadSide {
 /** Reads both sides, and passes their znodes in the order of the paths. */
 async function withPairs<Result>(
   names: readonly [string, string],
-  options: SourceOptions,
+  options: SourceOptions & Pick<ContentsOptions, 'rules'>,
   use: (sides: ReadSides, pairs: Iterable<readonly Pair[]>) => Result,
 ): Promise<Result> {
   const file = new ScratchFile(join(tmpdir(), `zkData-compare-${randomUUID()}`), {

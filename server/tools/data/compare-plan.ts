@@ -58,7 +58,8 @@ const reasons = {
   substitution: 'a substitution cannot be applied to its value exactly',
   undecodable: 'its value may contain the text of a rule, but cannot be decoded; see --value-encoding',
   encoding: 'the encoding of its value lacks a character of the new text',
-  otherEncoding: 'one of its values is text, and the other is not valid in that encoding; see --value-encoding',
+  otherEncoding:
+    'one of its values is text, and the other is not valid in that encoding; see --value-encoding',
   packedText: 'its value is packed, so it cannot be converted to another encoding',
 } as const;
 
@@ -118,7 +119,8 @@ export class ComparePlan {
     this.keptAcls += parts.length - synced.length;
     const { lines, stays, lack, substitutions = [], misread } = planZnodeSync(left, current, synced, rules);
     const why = lack ? `${encodingName(lack.encoding)} has no ${lack.character}` : stays && reasons[stays];
-    if (why !== null) this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${why}.`);
+    if (why !== null)
+      this.warn(`${path} is ${lines.length === 0 ? 'not' : 'only partly'} in the plan: ${why}.`);
     if (misread !== undefined) this.warn(misreadWarning(path, misread));
     this.lines.push(...lines);
     for (const { op, acl } of lines)

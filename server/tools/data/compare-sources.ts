@@ -106,9 +106,14 @@ function fileSource({ name, path }: LocalSource, options: SourceOptions): Source
   const source: Source = { batches: contents(), root: path, scope: BackupScope.whole, unread: new Set() };
   async function* contents(): AsyncGenerator<readonly Content[]> {
     try {
-      const { root, hasAcls, holdsText, parts, scope } = await openFileSide(name, name, { encoding, encodingOption: '--encoding' });
+      const { root, hasAcls, holdsText, parts, scope } = await openFileSide(name, name, {
+        encoding,
+        encodingOption: '--encoding',
+      });
       if (holdsText && valueEncoding !== 'utf-8')
-        throw new StorageError(`${name} is a file of text, so its --value-encoding is utf-8, not ${valueEncoding}. The encoding of the file itself is --encoding.`);
+        throw new StorageError(
+          `${name} is a file of text, so its --value-encoding is utf-8, not ${valueEncoding}. The encoding of the file itself is --encoding.`,
+        );
       if (!hasAcls) printError(`${name} has no ACLs, so these are not compared.`);
       for await (const part of partsWithin(parts, path)) {
         for (const one of part.unread) source.unread.add(one);

@@ -120,7 +120,11 @@ const withText = (read: unknown, typed: string): unknown =>
 async function writersFor({ path = '/a' }: Place, value: string, typed: string, options: WriteOptions) {
   const data = Buffer.from(value);
   const wanted = { text: 'OLD', replacement: typed, syntax: 'text', matchCase: true, ...options } as const;
-  const replaced = await replaceInValue(wanted, { path, data, schema: null, encoding: 'utf-8' as const }, 1e6);
+  const replaced = await replaceInValue(
+    wanted,
+    { path, data, schema: null, encoding: 'utf-8' as const },
+    1e6,
+  );
   const synced = syncedValue(data, null, compareRules([], [`OLD=${typed}`], options).forValue(path));
   const results: Record<string, string | null> = {
     Replace: 'skipped' in replaced || replaced.misread !== null ? null : String(replaced.data),

@@ -20,7 +20,9 @@ const unpackedBytesMax = 1_048_576;
 
 const readBoth = ({ path, encoding, before, after }: StoredChange, zstd: UnpackZstd) =>
   Promise.all(
-    [before, after].map(async (data) => data && readValue(data, { path, encoding, bytesMax: unpackedBytesMax, zstd })),
+    [before, after].map(
+      async (data) => data && readValue(data, { path, encoding, bytesMax: unpackedBytesMax, zstd }),
+    ),
   );
 
 type ReadValue = Awaited<ReturnType<typeof readBoth>>[number];

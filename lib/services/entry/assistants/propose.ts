@@ -62,9 +62,7 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
       'The ACL has a hidden digest (name:x), which would lock that user out.',
     );
   const dataOver = async (current: string | null): Promise<string | null> =>
-    value === undefined
-      ? null
-      : (await withKeptSecrets(cluster, path, value, current)).toString('base64');
+    value === undefined ? null : (await withKeptSecrets(cluster, path, value, current)).toString('base64');
   if (action === 'delete') return { kind: 'deleteTree', paths: [path], czxid: proposal.czxid };
   if (action === 'create')
     return { kind: 'change', change: { op: 'create', path, data: await dataOver(null), acl } };

@@ -51,7 +51,9 @@ export async function withKeptSecrets(
   if (isUndecoded || isWithheld)
     throw new ApiError(
       'BAD_REQUEST',
-      isUndecoded ? undecodedText(encoding) : 'The whole value is hidden. Ask the person to make this change.',
+      isUndecoded
+        ? undecodedText(encoding)
+        : 'The whole value is hidden. Ask the person to make this change.',
     );
   const current = data.length === 0 ? '' : (text ?? '');
   const restored = restoreSecrets(value, current, path);
@@ -72,7 +74,10 @@ export async function withKeptSecrets(
   if (bytes !== null) return Buffer.from(bytes);
   // A character of a kept secret is not named.
   const lacked = lackedCharacter(value, encoding) ?? 'character of the value';
-  throw new ApiError('BAD_REQUEST', `The encoding of ${path} is ${encodingName(encoding)}, which has no ${lacked}.`);
+  throw new ApiError(
+    'BAD_REQUEST',
+    `The encoding of ${path} is ${encodingName(encoding)}, which has no ${lacked}.`,
+  );
 }
 
 async function childShownAs(cluster: ClusterSettings, path: string, shown: string): Promise<string> {

@@ -126,7 +126,8 @@ const search = clusterTool(
       data: {
         read: view.read,
         unreadable: view.unreadable,
-        undecoded: view.undecoded > 0 ? { count: view.undecoded, path: view.skipped.undecoded[0] } : undefined,
+        undecoded:
+          view.undecoded > 0 ? { count: view.undecoded, path: view.skipped.undecoded[0] } : undefined,
         found: view.results.length,
         isComplete,
         source: view.source,

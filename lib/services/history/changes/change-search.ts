@@ -186,7 +186,9 @@ export class ChangeSearch {
       await gate.image(path, images[1], origin),
     ] as const;
     const { hidesSecrets } = this;
-    const texts = await valueTexts((this.formats ??= await valueFormatsOf(cluster)), path, shown, { hidesSecrets });
+    const texts = await valueTexts((this.formats ??= await valueFormatsOf(cluster)), path, shown, {
+      hidesSecrets,
+    });
     if (hidesSecrets) return this.isIn(texts) && this.isIn(texts.map((text) => hideSecrets(text, path)));
     if (this.isIn(texts)) return true;
     if (bytes !== null && shown.some((image) => imageValueOf(image)?.includes(bytes))) return true;

@@ -19,7 +19,9 @@ const host = 'db-staging=db-prod';
 type Sides = readonly [left: Encoding, right: Encoding];
 const declared = (encoding: Encoding) => ({ root: '/', declarations: [{ path: '/', encoding }] });
 const rulesIn = ([left, right]: Sides, ignore: string[] = [], substitute: string[] = []) =>
-  compareRules(ignore, substitute, { sides: { left: declared(left), right: declared(right) } }).forValue('/a');
+  compareRules(ignore, substitute, { sides: { left: declared(left), right: declared(right) } }).forValue(
+    '/a',
+  );
 const inGbk: Sides = ['gbk', 'gbk'];
 const toGbk: Sides = ['utf-8', 'gbk'];
 const fromGbk: Sides = ['gbk', 'utf-8'];
@@ -28,16 +30,44 @@ const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
 test.each<[string, Sides, Buffer, Buffer | null, string, Buffer | string]>([
   ['GBK', inGbk, gbk('# 数据源\r\nurl: db-staging'), null, host, gbk('# 数据源\r\nurl: db-prod')],
-  ['Latin-1', ['iso-8859-1', 'utf-8'], latin('a.b=Größe db-staging'), utf8('a.b=ü'), host, utf8('a.b=Größe db-prod')],
+  [
+    'Latin-1',
+    ['iso-8859-1', 'utf-8'],
+    latin('a.b=Größe db-staging'),
+    utf8('a.b=ü'),
+    host,
+    utf8('a.b=Größe db-prod'),
+  ],
   ['a Chinese rule', inGbk, gbk('env: 测试库'), gbk('env: 北京'), '测试=生产', gbk('env: 生产库')],
   ['a second byte that is a letter', inGbk, gbk('a: 誨b db'), null, 'db=x', gbk('a: 誨b x')],
   ['ASCII and a new text', toGbk, utf8('a: x'), gbk('a: y'), 'x=北京', gbk('a: 北京')],
-  ['an ignored field in UTF-8', fromGbk, gbk('a: 测试\nname: x'), utf8('a: 1\nname: 生产'), host, utf8('a: 测试\nname: 生产')],
-  ['an ignored field in GBK', toGbk, utf8('a: 测试\nname: x'), gbk('a: 1\nname: 生产'), host, gbk('a: 测试\nname: 生产')],
+  [
+    'an ignored field in UTF-8',
+    fromGbk,
+    gbk('a: 测试\nname: x'),
+    utf8('a: 1\nname: 生产'),
+    host,
+    utf8('a: 测试\nname: 生产'),
+  ],
+  [
+    'an ignored field in GBK',
+    toGbk,
+    utf8('a: 测试\nname: x'),
+    gbk('a: 1\nname: 生产'),
+    host,
+    gbk('a: 测试\nname: 生产'),
+  ],
   ['a missing character', ['gbk', 'iso-8859-1'], gbk('a: 北京'), null, host, 'encoding'],
   ['GBK that is also valid UTF-8', inGbk, gbk('a: 测试'), null, '测试=模式', raw('a: \xc4\xa3\xca\xbd')],
   ['a byte order mark on the left', ['utf-16le', 'gbk'], utf16('\ufeffa: 测试'), null, host, gbk('a: 测试')],
-  ['a byte order mark on the right', ['gbk', 'utf-16le'], gbk('a: 1'), utf16('\ufeffa: 2'), host, utf16('\ufeffa: 1')],
+  [
+    'a byte order mark on the right',
+    ['gbk', 'utf-16le'],
+    gbk('a: 1'),
+    utf16('\ufeffa: 2'),
+    host,
+    utf16('\ufeffa: 1'),
+  ],
   ['packed text', fromGbk, gzipSync(gbk('a: 测试')), null, host, 'packedText'],
   ['a rule for undeclared GBK', undeclared, gbk('# 数据源\r\nurl: db-staging'), null, host, 'undecodable'],
   [
@@ -48,12 +78,15 @@ test.each<[string, Sides, Buffer, Buffer | null, string, Buffer | string]>([
     '#$.a: db-staging=生产',
     gbk('<?xml version="1.0" encoding="GBK"?><a b="数据源">生产</a>'),
   ],
-])('a sync writes the encoding of the target, or leaves the value out: %s', (name, sides, left, right, rule, expected) => {
-  const rules = rulesIn(sides, name.includes('ignored') ? ['#$.name'] : [], [rule]);
-  const value = syncedValue(left, right, rules);
-  expect(typeof value === 'string' ? value : value.data).toEqual(expected);
-  if (typeof expected !== 'string') expect(relationOf(left, expected, rules)).toBe('same');
-});
+])(
+  'a sync writes the encoding of the target, or leaves the value out: %s',
+  (name, sides, left, right, rule, expected) => {
+    const rules = rulesIn(sides, name.includes('ignored') ? ['#$.name'] : [], [rule]);
+    const value = syncedValue(left, right, rules);
+    expect(typeof value === 'string' ? value : value.data).toEqual(expected);
+    if (typeof expected !== 'string') expect(relationOf(left, expected, rules)).toBe('same');
+  },
+);
 
 test.each<[string, Sides, Buffer, Buffer, boolean]>([
   ['UTF-8 over undeclared GBK', undeclared, utf8('a: 测试'), gbk('a: 生产'), false],
@@ -65,7 +98,8 @@ test.each<[string, Sides, Buffer, Buffer, boolean]>([
 ])('a sync mixes no encodings, unless it restores: %s', (_, sides, left, right, isCopied) => {
   const copy = { data: left, substitutions: [] };
   expect(syncedValue(left, right, rulesIn(sides))).toEqual(isCopied ? copy : 'otherEncoding');
-  if (sides === undeclared) expect(syncedValue(left, right, { ...rulesIn(sides), isRestore: true })).toEqual(copy);
+  if (sides === undeclared)
+    expect(syncedValue(left, right, { ...rulesIn(sides), isRestore: true })).toEqual(copy);
 });
 
 const packings: [string, (text: string) => Buffer][] = [
@@ -113,6 +147,8 @@ test('the same text in two declared encodings is equal, and the same bytes need 
   expect(isSameValue(gbk('测试'), gbk('测试'), rulesIn(toGbk))).toBe(true);
   expect(isSameValue(gbk('{"a":"誠","b":1}'), gbk('{"b": 1, "a": "誠"}'), rulesIn(inGbk))).toBe(true);
   const difference = { left: '测试', right: '生产' };
-  expect(fieldDifferences('/a', gbk('a: 测试'), utf8('a: 生产'), rulesIn(fromGbk))).toMatchObject([difference]);
+  expect(fieldDifferences('/a', gbk('a: 测试'), utf8('a: 生产'), rulesIn(fromGbk))).toMatchObject([
+    difference,
+  ]);
   expect(previewOfValues(gbk('测试'), utf8('生产'), rulesIn(fromGbk).encodings)).toMatchObject(difference);
 });

@@ -64,7 +64,10 @@ function productIn(encoding: LegacyEncoding): Subject {
   const encoded = (input: Input): [Buffer, Buffer, ValueRules] => [
     toLegacy(input.left, encoding),
     toLegacy(input.right, encoding),
-    { ...argumentsOf(input)[2], encodings: { left: encodingNamed(encoding)!, right: encodingNamed(encoding)! } },
+    {
+      ...argumentsOf(input)[2],
+      encodings: { left: encodingNamed(encoding)!, right: encodingNamed(encoding)! },
+    },
   ];
   return {
     isSame: (input) => isSameValue(...encoded(input)),

@@ -45,7 +45,11 @@ export async function isFound(text: string, data: Buffer): Promise<boolean> {
     new ZnodeFilter({ ...wanted, inName: false, inPath: false, kept: [] }).mayMatchValue(data) &&
     matcher.simple('/a', data, 'utf-8') !== null &&
     (await matcher.decoding('/a', data, { schema: null, encoding: 'utf-8' })) !== null &&
-    (await new PatternMatcher(wanted).matches([{ path: '/a', data, schema: null, encoding: 'utf-8' as const }]))[0] !== null
+    (
+      await new PatternMatcher(wanted).matches([
+        { path: '/a', data, schema: null, encoding: 'utf-8' as const },
+      ])
+    )[0] !== null
   );
 }
 

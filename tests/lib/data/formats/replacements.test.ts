@@ -10,7 +10,12 @@ import { shapeOf } from '@/lib/data/formats/shape';
 import { readers } from '../compare/generated/readers';
 import { checkEncodings, checkReplacements, isFound } from './check-replacements';
 
-const znode = (text: string) => ({ path: '/a', data: Buffer.from(text), schema: null, encoding: 'utf-8' as const });
+const znode = (text: string) => ({
+  path: '/a',
+  data: Buffer.from(text),
+  schema: null,
+  encoding: 'utf-8' as const,
+});
 const patternOf = (wanted: string | RegExp) =>
   typeof wanted === 'string'
     ? ({ text: wanted, syntax: 'text', matchCase: false } as const)

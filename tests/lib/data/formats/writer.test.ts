@@ -21,7 +21,11 @@ function outcomeOf(result: {
 
 async function replaced(stored: string, text: string, replacement: string, options: WriteOptions = {}) {
   const wanted = { text, replacement, syntax: 'text', matchCase: true, ...options } as const;
-  const result = await replaceInValue(wanted, { path: '/a', data: Buffer.from(stored), schema: null, encoding: 'utf-8' as const }, 1e6);
+  const result = await replaceInValue(
+    wanted,
+    { path: '/a', data: Buffer.from(stored), schema: null, encoding: 'utf-8' as const },
+    1e6,
+  );
   return 'skipped' in result ? [result.skipped] : outcomeOf(result);
 }
 

@@ -57,7 +57,10 @@ test('the fast path decodes values as the parser does, and the filter keeps ever
     const declared = simpleTextOf(bytes, encoding);
     const value = await readValue(bytes, { ...sample, encoding });
     if (declared !== undefined)
-      expect([declared, declared === null], `${encoding} ${bytes.toString('hex')}`).toEqual([value.text, value.isUndecoded]);
+      expect([declared, declared === null], `${encoding} ${bytes.toString('hex')}`).toEqual([
+        value.text,
+        value.isUndecoded,
+      ]);
     const text = simpleTextOf(bytes, 'utf-8');
     counts[text === undefined ? 'parser' : text === null ? 'none' : 'text'] += 1;
     const parsed = (await readValue(bytes, sample)).text;

@@ -5,6 +5,7 @@ import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import { POST } from '@/app/api/mcp/route';
 import { consoleHost, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
+import { encodeAs } from '@/lib/data/values/encode-text';
 import { assistantOn, type Assistant } from '../../../support/assistant';
 import { callRoute, cluster } from '../../../support/console-host';
 import { plan, run as runJob } from '../../../support/import-jobs';
@@ -14,7 +15,9 @@ import { dropSingleton } from '../../../support/singletons';
 import { providerName, valuesWithSecrets } from '../../base/secrets/samples';
 
 /** The console has no login and no mask. */
-const scene = serviceScene('assistant-secrets', (port) => [cluster('main', [port])]);
+const scene = serviceScene('assistant-secrets', (port) => [
+  cluster('main', [port], { encodings: [{ path: '/gbk', encoding: 'gbk' }] }),
+]);
 const secret = 'Zq7xKa9w';
 const providers = '/dubbo/shop.Orders/providers';
 const provider = (token: string): string => `${providers}/${providerName.replaceAll('§', token)}`;
@@ -140,4 +143,38 @@ test('the search of changes finds a job by its value, but not by a secret in it'
   expect(await found('pool=20')).toMatchObject([{ path: '/saved/a' }]);
   expect(await found(secret.slice(0, 4))).toEqual([]);
   expect((await assistant.call('changes', { path: '/locks' })).text).toContain('Not recorded');
+});
+
+const gbk = (text: string): Buffer => Buffer.from(encodeAs(text, 'gbk')!);
+
+test('a secret stays hidden if its name is garbled by a missing or wrong encoding', async () => {
+  const text = `pool=20\nhost=db.example\n密码=${secret}\n`;
+  const values = {
+    '/mixed/plain': gbk(text),
+    '/mixed/packed': gzipSync(gbk(`密码=${secret}`)),
+    '/gbk/declared': gbk(text),
+    '/gbk/utf8': Buffer.from(text),
+  };
+  await plant(scene.client, { '/mixed': '', '/gbk': '' });
+  for (const [path, data] of Object.entries(values))
+    await scene.client.create(path, data, openAcl, 'persistent');
+  const shown = [];
+  for (const path of Object.keys(values))
+    shown.push((await assistant.call('read', { path })).data.value.untrustedText);
+  expect(shown).toEqual(['…', '…', 'pool=20\nhost=db.example\n密码=…\n', '…']);
+  for (const path of ['/mixed', '/gbk'])
+    expect((await assistant.call('search', { path, text: secret.slice(0, 4) })).data.results).toEqual([]);
+});
+
+test('a proposal has the declared encoding, and changes no value that was not decoded', async () => {
+  await plant(scene.client, { '/gbk/proposed': '', '/undeclared': '' });
+  await scene.client.setData('/gbk/proposed', gbk(`env=测试\npassword=${secret}\n`), -1);
+  await scene.client.setData('/undeclared', gbk('environment=测试'), -1);
+  const set = (path: string, value: string) => propose({ action: 'set', path, value });
+  expect((await set('/gbk/proposed', 'env=😀')).text).toContain('GBK, which has no 😀 (U+1F600)');
+  expect((await set('/undeclared', 'environment=生产')).text).toContain('not UTF-8 text');
+  await run((await set('/gbk/proposed', 'env=生产\npassword=…\n')).data.url);
+  await expect
+    .poll(async () => (await scene.client.getData('/gbk/proposed')).value.data)
+    .toEqual(gbk(`env=生产\npassword=${secret}\n`));
 });

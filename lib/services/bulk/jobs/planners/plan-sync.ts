@@ -78,7 +78,11 @@ function restoresItself({ view: { left, right } }: Comparison): boolean {
 }
 
 /** Plans the sync of each row. Values are only parsed if there are rules or declared encodings. */
-async function* planRows(found: FoundList, rules: ComparisonRules & RuleOptions, rows: readonly DifferenceRow[]) {
+async function* planRows(
+  found: FoundList,
+  rules: ComparisonRules & RuleOptions,
+  rows: readonly DifferenceRow[],
+) {
   const hasRules = rules.ignore.length + rules.substitute.length > 0 || hasDeclarations(rules.sides);
   const noRules = compareRules([], [], rules);
   for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
@@ -181,7 +185,12 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
           continue;
         }
         const skipReason = syncPlan === null ? 'parserLimit' : syncPlan.stays;
-        if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason, row.isMasked ? undefined : syncPlan?.lack);
+        if (skipReason !== null)
+          plan.skip(
+            absolutePath(request.path, row.path),
+            skipReason,
+            row.isMasked ? undefined : syncPlan?.lack,
+          );
         if (syncPlan === null) continue;
         const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(

@@ -43,7 +43,15 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
     previewItem(item, takesCurrentValue(job, item)),
   );
   const [before, after] = await gated(gate, item, preview.before, preview.after);
-  return { item: row, isKnown: true, before, after, encoding, fault: preview.fault, ...substitutionsIn(after, item) };
+  return {
+    item: row,
+    isKnown: true,
+    before,
+    after,
+    encoding,
+    fault: preview.fault,
+    ...substitutionsIn(after, item),
+  };
 }
 
 interface Preview {

@@ -91,7 +91,12 @@ export async function summarizePlan(
   const encodingAt = encodingsOf(findCluster(job.cluster));
   const parsed = parseEach('review', null, imagesOf(job, items, signal), ({ item, before, after }) =>
     item.op !== 'acl' && isShown(after)
-      ? { path: item.path, encoding: encodingAt(item.path), before: isShown(before) ? bytesOf(before) : undefined, after: bytesOf(after) }
+      ? {
+          path: item.path,
+          encoding: encodingAt(item.path),
+          before: isShown(before) ? bytesOf(before) : undefined,
+          after: bytesOf(after),
+        }
       : null,
   );
   for await (const [{ item, before, after }, outcome] of parsed) {
@@ -100,7 +105,11 @@ export async function summarizePlan(
     changes.push(change);
     if (op === 'acl' && before?.acl && after?.acl) change.acl = { before: before.acl, after: after.acl };
     if (op === 'delete' && isShown(before) && before.dataLength > 0) {
-      change.value = { changes: [valuePreview(bytesOf(before), undefined, encodingAt(path))], more: 0, isPartial: false };
+      change.value = {
+        changes: [valuePreview(bytesOf(before), undefined, encodingAt(path))],
+        more: 0,
+        isPartial: false,
+      };
       change.fingerprint = hashOf(before.data ?? '');
     }
     if (outcome === null || !('value' in outcome)) continue;

@@ -113,7 +113,8 @@ test('rejects an import that exhausts the parser and names the file', async () =
 });
 
 test('kills a parser that times out and uses a new one for the next value', async () => {
-  const decode = () => parseOne('decode', null, { path: '/', data: gzipSync('text'), message: null, encoding: 'utf-8' });
+  const decode = () =>
+    parseOne('decode', null, { path: '/', data: gzipSync('text'), message: null, encoding: 'utf-8' });
   await decode();
   for (const child of started) child.kill('SIGSTOP');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });

@@ -36,7 +36,7 @@ test('uploaded files and path mappings apply until removed, also on a read-only 
     await parseOne(
       'search',
       { wanted, set },
-      { path: '/shop/orders/17', data: orderBytes, message: messageAt('/shop/orders/17') },
+      { path: '/shop/orders/17', data: orderBytes, message: messageAt('/shop/orders/17'), encoding: 'utf-8' },
     ),
     'it',
   );
