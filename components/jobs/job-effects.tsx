@@ -9,7 +9,7 @@ import { useMemberNames } from '@/components/ui/member-names';
 import { ReadingNotes } from '@/components/ui/reading-notes';
 import { ReadAt } from '@/components/ui/read-at';
 import { ErrorNote } from '@/components/ui/states';
-import type { JobEffects as Effects } from '@/lib/api/jobs';
+import type { JobEffects as Effects } from '@/lib/api/job-effects';
 import { useJobEffects } from '@/lib/queries/jobs';
 
 interface JobEffectsProps {

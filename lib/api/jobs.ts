@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { accessStatement, aclChangeFacts, lockoutPermissions, subtreeClients } from './acl-change';
+import { accessStatement, aclChangeFacts, lockoutPermissions } from './acl-change';
 import { backupPart } from './backups';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
-import { clientsHead } from './reading';
 import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
@@ -400,33 +399,6 @@ export const jobItemResponse = z.object({
   fault: z.object({ code: z.string(), message: z.string() }).nullable(),
 });
 export type JobItemResponse = z.infer<typeof jobItemResponse>;
-
-/** POST /jobs/:id/effects: queries the members for the clients that the plan affects. It changes nothing. */
-export const jobEffects = clientsHead.extend({
-  /** Every member of the ensemble listed all its watches. Otherwise the counts are lower bounds. */
-  isComplete: z.boolean(),
-  /** Other clients' data watches on the znodes that are created, set or deleted. */
-  watches: z.int(),
-  watchedPaths: z.int(),
-  sessions: z.int(),
-  /** The most watched first, at most `jobListedMax`. */
-  paths: z.array(z.object({ path: z.string(), watchers: z.int() })),
-  /** The sessions that own the listed ephemerals, with their addresses if the members report them. */
-  owners: z.array(
-    z.object({
-      id: hexId,
-      ephemerals: z.int(),
-      address: z.string().nullable(),
-      member: z.string().nullable(),
-    }),
-  ),
-  /** Only for `aclChange`. */
-  clients: subtreeClients.optional(),
-});
-export type JobEffects = z.infer<typeof jobEffects>;
-
-/** With `ifCheap`, watches are only listed if the members count few of them. */
-export const jobEffectsQuery = z.object({ ifCheap: z.enum(['true', 'false']).optional() });
 
 /** Destructive jobs need `confirm`: the name of the root, or the number of roots. */
 export const jobRunRequest = z.strictObject({

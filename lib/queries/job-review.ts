@@ -1,7 +1,8 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { noAdvice, warns } from '@/lib/api/advice-rules';
 import { reviewReasonOf, type ClusterRules, type ReviewReason } from '@/lib/api/job-risk';
-import type { JobEffects, JobView } from '@/lib/api/jobs';
+import type { JobEffects } from '@/lib/api/job-effects';
+import type { JobView } from '@/lib/api/jobs';
 import { adviceQuery } from './advice';
 import { api } from './api';
 import { clusterQuery } from './clusters';

@@ -4,11 +4,11 @@ import {
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import { FileEncodingError, fileText, foreignText } from '@/lib/base/file-text';
+import { foreignText } from '@/lib/base/file-text';
 import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '@/lib/data/values/byte-reader';
 import { readWireValue } from '@/lib/data/values/proto/wire';
-import { parseSource, SourceError, type ParsedProtoType, type Source } from './source';
+import { parseSource, type ParsedProtoType, type Source } from './source';
 
 /** Reads an uploaded file: either `.proto` text or a compiled descriptor set. */
 
@@ -26,14 +26,10 @@ export interface ProtoFile {
   readonly bytes: Uint8Array;
 }
 
-/** Returns null if the file may be a descriptor set. */
+/** Returns null if the file may be a descriptor set. Like protoc, it accepts any bytes in comments. */
 function textOf({ name, bytes }: ProtoFile): string | null {
-  if (!/\.proto$/i.test(name) && !isReadable(foreignText(bytes))) return null;
-  try {
-    return fileText(bytes).replace(/\r\n?/g, '\n');
-  } catch (error) {
-    throw error instanceof FileEncodingError ? new SourceError(error.line, error.reason) : error;
-  }
+  const text = foreignText(bytes);
+  return /\.proto$/i.test(name) || isReadable(text) ? text.replace(/\r\n?/g, '\n') : null;
 }
 
 /** Returns the `.proto` files in an upload. Throws if it has none. */

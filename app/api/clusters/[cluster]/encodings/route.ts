@@ -1,6 +1,6 @@
+import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { declareEncoding, encodingsResponse } from '@/lib/api/encodings';
 import { declare, listDeclarations } from '@/lib/services/core/clusters/encodings';
-import { clusterGet, clusterRoute } from '@/lib/services/http';
 
 export const GET = clusterGet(
   { permission: 'read', where: 'somewhere', reply: encodingsResponse },

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { AclChangeFacts } from '@/lib/api/acl-change';
-import { jobListedMax, type JobEffects } from '@/lib/api/jobs';
+import type { JobEffects } from '@/lib/api/job-effects';
+import { jobListedMax } from '@/lib/api/jobs';
 import type { Coverage, ReadingSource } from '@/lib/api/reading';
 import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/api/member-facts/reading-costs';
 import { clock } from '@/lib/config/clock';

@@ -112,10 +112,11 @@ test.each(cases)('replacing %o changes what a model changes, and undo restores i
 
   const found = await search(root, pattern);
   expect(found).toMatchObject({ state: 'done', masked: 1, unreadable: 1 });
+  expect(found.skipped.undecoded).toEqual([`${root}/utf16`]);
   const keptAs = (why: string) =>
     found.results.flatMap(({ path, preview }) => (preview!.kept === why ? [path.split('/')[2]] : [])).sort();
   expect([keptAs('binary'), keptAs('ephemeral')]).toEqual([
-    ['base64', 'control', 'gzip', 'utf16'],
+    ['base64', 'control', 'gzip'],
     ['ephemeral'],
   ]);
   for (const [name, text] of Object.entries(plain)) {

@@ -19,8 +19,8 @@ const scene = serviceScene(
   (port) => [cluster('c', [port], { encodings: [{ path: '/legacy', encoding: 'gbk' }] })],
   rulesWith(
     [
-      { name: 'all', who: ['ann'], can: ['all'] },
-      { name: 'team', who: ['tom'], on: { paths: ['/legacy/team/**'] }, can: ['edit'] },
+      { name: 'all', who: ['user:ann'], can: ['all'] },
+      { name: 'team', who: ['user:tom'], on: { paths: ['/legacy/team/**'] }, can: ['edit'] },
     ],
     { masked: [{ paths: ['/*/secret'] }] },
   ),

@@ -32,6 +32,10 @@ test.each<[string, readonly ProtoFile[]]>([
   ['classic Mac line endings', [money, textFile('orders.proto', ordersProto.replaceAll('\n', '\r'))]],
   ['a byte order mark', [money, textFile('orders.proto', `\uFEFF${ordersProto}`)]],
   ['UTF-16', [money, { name: 'orders.proto', bytes: encoded(ordersProto, 'utf16le', [0xff, 0xfe]) }]],
+  [
+    'a comment in Latin-1',
+    [money, { name: 'orders.proto', bytes: encoded(`// für ${ordersProto}`, 'latin1') }],
+  ],
   ['text under another name', [money, textFile('orders.txt', ordersProto)]],
   ['a set with its imports', [wholeSet]],
   ['a set without its imports plus the imported file', [aloneSet, money]],
@@ -43,11 +47,6 @@ test.each<[string, readonly ProtoFile[]]>([
 });
 
 test.each<[string, readonly ProtoFile[], string]>([
-  [
-    'a comment in Latin-1',
-    [{ name: 'a.proto', bytes: encoded('message A {}\n// für', 'latin1') }],
-    'a.proto, line 2: the text is not UTF-8; save the file as UTF-8',
-  ],
   [
     'a syntax error',
     [textFile('a.proto', 'syntax = "proto3";\r\nmessage A {\r\n  int32 a = ;\r\n}')],

@@ -1,5 +1,5 @@
 import { clusterRoute } from '@/lib/services/http';
-import { jobEffects, jobEffectsQuery } from '@/lib/api/jobs';
+import { jobEffects, jobEffectsQuery } from '@/lib/api/job-effects';
 import { readEffects } from '@/lib/services/bulk/jobs/review/effects';
 
 /** Changes nothing. It queries the members for watches and sessions, so it runs only on request. */
