@@ -105,12 +105,12 @@ function useOutcomeNotes(view: JobView): Entry[] {
         note: t('items.substitutions', { count }),
       })),
     },
-    counted('convertedToUtf8', view.convertedToUtf8, [], { tone: 'note' }),
     encodingNote(view, t),
     view.fileEncoding !== undefined && {
       tone: 'note',
       text: t('fileEncoding', { encoding: encodingName(view.fileEncoding) }),
     },
+    counted('convertedToUtf8', view.convertedToUtf8, [], { tone: 'note' }),
     counted('escaped', view.escapedCount, [], { tone: 'note' }),
     counted('aclQuestion.unreadable', view.aclQuestion?.unreadable),
     counted('madePersistent', view.madePersistent),

@@ -15,6 +15,9 @@ export function useReadingLanguage(): string {
   return locale === 'zh-CN' ? locale : navigator.language;
 }
 
+/** A long key would push the characters that differ out of a narrow list. */
+const shortened = (start: string): string => start.replace(/^…?[ -~]{2,}(?=[ -~]{8}[^ -~…])/, '…');
+
 export interface FileEncodingProps {
   readonly text: FileReadings;
   readonly chosen: Encoding | undefined;
@@ -22,8 +25,10 @@ export interface FileEncodingProps {
 }
 
 /** Shows a line of an uploaded file as it is read. The other encodings are one click away, or open if it is not UTF-8. */
-export function FileEncoding({ text: { of, isUtf8, readings }, chosen, onChoose }: FileEncodingProps) {
+export function FileEncoding({ text, chosen, onChoose }: FileEncodingProps) {
   const t = useTranslations('transfer.encoding');
+  const { of, isUtf8 } = text;
+  const readings = text.readings.map((one) => ({ ...one, start: shortened(one.start) }));
   const [isOpen, setOpen] = useState(false);
   const toggle = useRef<HTMLButtonElement>(null);
   const encoding = chosen ?? (isUtf8 ? 'utf-8' : null);
