@@ -17,6 +17,8 @@ const declared = async () => (await send('GET clusters/[cluster]/encodings')).pa
 const declare = (path: string, encoding: Encoding | null) =>
   send('PUT clusters/[cluster]/encodings', { body: { path, encoding } });
 
+const choicesKey = (): string => Object.keys(localStorage).find((key) => key.includes('values'))!;
+
 beforeEach(async () => {
   for (const { path } of await declared()) await declare(path, null);
 });
@@ -54,6 +56,9 @@ test('the znode itself is declared if its folder would lose, and the declaration
   await press('Keep for this znode');
   expect(contentsOf('button')).not.toContain('Keep for /b');
   await toast('Values in /b/title are now read as GBK');
+  await expectExactly(() => localStorage.getItem(choicesKey())?.includes('/b/title'), false);
+  // The Edit button would lose the focus if the value were undecoded for a moment.
+  await find('button:focus', 'Edit');
   await press('GBK');
   await find('[role=menuitem] span', 'GBK is declared for /b/title in the console');
   fireEvent.click(await find('[role=menuitem]', 'Remove declaration'));

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import { useDisplay } from '@/components/ui/display';
-import { textIn } from '@/lib/base/decode-text';
 import type { Encoding } from '@/lib/base/encodings';
 import { ruleFinder } from '@/lib/data/values/path-rules';
 import { readingsOf, type Reading } from '@/lib/data/values/readings';
 import { parentPath } from '@/lib/protocol/path';
 import type { ShownValue } from '../use-value-draft';
+import { isDefaultEncoding } from './state';
 
 /** The pages are in two languages, so a Japanese user's language is only known from the browser. */
 export function useReadings(bytes: Uint8Array): readonly Reading[] {
@@ -16,9 +16,7 @@ export function useReadings(bytes: Uint8Array): readonly Reading[] {
 
 /** Choosing the declared encoding stores no choice, so that the value follows later declarations. */
 export function chooseEncoding({ draft, setForm }: ShownValue, encoding: Encoding): void {
-  const { declared, inner, protobuf } = draft.open;
-  const isDefault = encoding === declared && protobuf === null && textIn(inner, encoding) !== null;
-  setForm(isDefault ? null : encoding);
+  setForm(isDefaultEncoding(draft, encoding) ? null : encoding);
 }
 
 /** Returns the paths at which a declaration would apply to the znode, the suggested one first. */

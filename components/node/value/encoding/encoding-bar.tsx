@@ -93,9 +93,9 @@ function KeepOffer({ value, encoding, onDone }: EncodingBarProps & { readonly en
   const { declare, isPending } = useDeclare(cluster);
   const places = declarations === undefined ? [] : placesToDeclare(draft.path, declarations);
   const allowed = places.filter((path) => may.below('edit', path));
-  const keep = async (path: string): Promise<void> => {
+  const keep = (path: string): void => {
     onDone();
-    if (await declare({ path, encoding })) value.setForm(null);
+    void declare({ path, encoding });
   };
   const labelOf = (path: string): string => {
     if (path === '/') return t('keepAll');
@@ -114,7 +114,7 @@ function KeepOffer({ value, encoding, onDone }: EncodingBarProps & { readonly en
             disabled={isPending}
             title={labelOf(path)}
             className="max-w-full"
-            onClick={() => void keep(path)}
+            onClick={() => keep(path)}
           >
             <span className="max-w-80 truncate">{labelOf(path)}</span>
           </Button>
