@@ -14,7 +14,9 @@ export function decodeAs(bytes: Uint8Array, encoding: Encoding): string | null {
   decoders.set(encoding, decoder);
   try {
     return decoder.decode(bytes);
-  } catch {
+  } catch (error) {
+    // Missing tables must not look like invalid bytes.
+    if ((error as Error).name !== 'TypeError') throw error;
     // Some browsers keep the rest of a failed input.
     decoders.delete(encoding);
     return null;
