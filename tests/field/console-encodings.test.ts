@@ -109,7 +109,8 @@ async function sync(from: string, to: string): Promise<void> {
 test.each(encodings)('text in %s is edited, found, replaced and synced', async (encoding) => {
   const generated = randomValues(100 + encodings.indexOf(encoding), encoding, [...' abdx']);
   const used = generated.flatMap(({ text }) => text.match(/\P{ASCII}/gu) ?? []);
-  const [wanted, replacement] = [used[0]!, `${used.at(-1)}z`];
+  const wanted = used[0]!;
+  const replacement = `${used.at(-1)}z`;
   const texts = generated.map(({ text }) => text);
   const top = `/edited-${encoding}`;
   const source = `${top}/source`;

@@ -92,7 +92,8 @@ function isPackedText(data: Buffer, { encodings }: ValueRules): boolean {
   const unpacked = unpackSync(data, unpackedBytesMax);
   if (unpacked === null) return true;
   const { inner, layers } = unpacked;
-  const [left, right] = [encodingInside(layers, encodings.left), encodingInside(layers, encodings.right)];
+  const left = encodingInside(layers, encodings.left);
+  const right = encodingInside(layers, encodings.right);
   return layers.length > 0 && textIn(inner, left) !== null && !needsNoConversion(inner, { left, right });
 }
 

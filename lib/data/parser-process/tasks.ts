@@ -103,9 +103,9 @@ export const tasks = {
         const isWithheld = hidesSecrets && Boolean(value && mayMissSecrets(value, options.path));
         return { bytes: typeof value?.text === 'string' ? Buffer.from(value.text) : data, isWithheld };
       };
-      const sides = [await read(before), await read(after)] as const;
-      if (sides.some(({ isWithheld }) => isWithheld)) return hiddenPreview(before, after);
-      const [{ bytes: old }, { bytes: now }] = sides;
+      const { bytes: old, isWithheld: hidesOld } = await read(before);
+      const { bytes: now, isWithheld: hidesNew } = await read(after);
+      if (hidesOld || hidesNew) return hiddenPreview(before, after);
       // The stored bytes would show a secret in another encoding, such as base64.
       if (hidesSecrets) return previewWithoutSecrets(old, now, options.path);
       // Only the packing has changed.

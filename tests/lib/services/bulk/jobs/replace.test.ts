@@ -115,10 +115,7 @@ test.each(cases)('replacing %o changes what a model changes, and undo restores i
   expect(found.skipped.undecoded).toEqual([`${root}/utf16`]);
   const keptAs = (why: string) =>
     found.results.flatMap(({ path, preview }) => (preview!.kept === why ? [path.split('/')[2]] : [])).sort();
-  expect([keptAs('binary'), keptAs('ephemeral')]).toEqual([
-    ['base64', 'control', 'gzip'],
-    ['ephemeral'],
-  ]);
+  expect([keptAs('binary'), keptAs('ephemeral')]).toEqual([['base64', 'control', 'gzip'], ['ephemeral']]);
   for (const [name, text] of Object.entries(plain)) {
     const matches = found.results.find(({ path }) => path === `${root}/${name}`)?.preview!.matches ?? [];
     expect(matches.length > 0).toBe(model(text) !== text);

@@ -25,7 +25,8 @@ const scene = serviceScene(
     { masked: [{ paths: ['/*/secret'] }] },
   ),
 );
-const [ann, tom] = [asUser('ann'), asUser('tom')];
+const ann = asUser('ann');
+const tom = asUser('tom');
 const gbk = (text: string): Buffer => toLegacy(text, 'gbk');
 const declare = (path: string, encoding: string | null, headers = ann) =>
   callRoute(declarations.PUT, 'PUT', 'c', { headers, body: { path, encoding } });
