@@ -52,7 +52,7 @@ export const suites: Record<string, Suite> = {
     files: {
       e2e: `
         explorer edges places marks tabs reader hex protobuf znode-status form-input readable-names
-        hostile-names rows`,
+        hostile-names rows encodings`,
       interop: 'console-forms tree-copy value-parsers',
       field: 'console-names console-trees console-encodings',
     },

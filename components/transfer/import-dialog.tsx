@@ -28,8 +28,7 @@ export interface ImportDialogProps {
 /** Asks for a file, its target and how to handle existing znodes. Nothing changes before the user has seen the plan. */
 export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogProps) {
   const t = useTranslations('transfer');
-  const jobs = useTranslations('jobs');
-  const common = useTranslations('common');
+  const all = useTranslations();
   const [typedTo, setTypedTo] = useState<string | null>(null);
   const [typedFrom, setTypedFrom] = useState<string | null>(null);
   const [options, setOptions] = useState({ keepTop: false, asItIs: false });
@@ -63,12 +62,11 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     event.preventDefault();
     if (uploading === null || sent === null || invalid) return;
     take();
-    const { name } = uploading.file;
     onPlan({
       kind: 'import',
       ...requestPaths(root, subtree, to),
       upload: sent.id,
-      name,
+      name: uploading.file.name,
       overwrite,
       ...(prune && { prune }),
       ...(options.keepTop && { keepTop: true }),
@@ -84,9 +82,9 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
       initialFocus={input}
       footer={
         <>
-          <Button onClick={onClose}>{common('cancel')}</Button>
+          <Button onClick={onClose}>{all('common.cancel')}</Button>
           <Button type="submit" form="import-tree" tone="primary" disabled={sent === null || invalid}>
-            {jobs('review')}
+            {all('jobs.review')}
           </Button>
         </>
       }

@@ -30,7 +30,10 @@ export const encodingsResponse = z.object({
 export type EncodingsResponse = z.infer<typeof encodingsResponse>;
 
 /** A null `encoding` removes the declaration. */
-export const declareEncoding = z.strictObject({ path: subtreePath, encoding: namedEncoding.nullable() });
+export const declareEncoding = z.strictObject({
+  path: subtreePath,
+  encoding: namedEncoding.nullable().nonoptional(),
+});
 export type DeclareEncoding = z.output<typeof declareEncoding>;
 
 export const otherEncodings = z

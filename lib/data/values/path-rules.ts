@@ -12,8 +12,8 @@ export function ruleFinder<Rule extends { readonly path: string }>(
       const wanted = pathNames(rule.path);
       return { rule, wanted, wildcards: wanted.filter((name) => name === '*').length };
     })
-    .toReversed()
-    .toSorted((one, other) => other.wanted.length - one.wanted.length || one.wildcards - other.wildcards);
+    .reverse()
+    .sort((one, other) => other.wanted.length - one.wanted.length || one.wildcards - other.wildcards);
   return (path) => {
     const names = pathNames(path);
     const fits = (name: string, at: number): boolean =>

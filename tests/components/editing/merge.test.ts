@@ -172,10 +172,13 @@ test.each([
     [],
   ],
   ['null', plain('a'), null, plain('b'), null, ['whole']],
-])('values are merged in their decoded form: %s', async (_, base, mine, theirs, expected, kinds) => {
+])('values are merged in their decoded form: %s', async (name, base, mine, theirs, expected, kinds) => {
   const overlaps: Overlap[] = [];
   const sides = { base, mine, theirs };
-  const result = (await valueMerger(sides, {})).merge(sides, (overlap) => (overlaps.push(overlap), 'mine'));
+  const result = (await valueMerger(sides, { encoding: name === 'UTF-16' ? 'utf-16le' : 'utf-8' })).merge(
+    sides,
+    (overlap) => (overlaps.push(overlap), 'mine'),
+  );
   expect([result, overlaps.map(({ kind }) => kind)]).toEqual([expected, kinds]);
 });
 

@@ -15,7 +15,7 @@ serviceScene('journal', (port) => [cluster('c', [port]), cluster('strict', [port
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const headers = (reason: string) => ({
   'x-zoodeck-reason': encodeURIComponent(reason),
-  'x-forwarded-user': 'ana\u0007',
+  'x-forwarded-user': 'ana',
   'x-zoodeck-remote-address': '192.0.2.7',
 });
 const create = (path: string, text: string, id = 'c', extra: Record<string, string> = {}) =>
