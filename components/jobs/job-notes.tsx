@@ -105,7 +105,8 @@ function useOutcomeNotes(view: JobView): Entry[] {
         note: t('items.substitutions', { count }),
       })),
     },
-    encodingNote(view, t),
+    encodingNote('encodings', view, t),
+    encodingNote('encodingsLeft', view, t),
     view.fileEncoding !== undefined && {
       tone: 'note',
       text: t('fileEncoding', { encoding: encodingName(view.fileEncoding) }),
@@ -123,11 +124,16 @@ function useOutcomeNotes(view: JobView): Entry[] {
 const groupOf = (why: PlanSkipReason) =>
   why === 'changedAfterMove' ? 'movedBack' : why === 'between' || why === 'aclUncertain' ? 'partial' : 'left';
 
-function encodingNote({ encodings }: JobView, t: Texts): Entry {
+function encodingNote(fact: 'encodings' | 'encodingsLeft', view: JobView, t: Texts): Entry {
+  const encodings = view[fact];
   if (encodings === undefined) return false;
   const paths = encodings.listed.map(({ path, encoding }) => ({ path, note: encodingName(encoding) }));
   const names = [...new Set(paths.map(({ note }) => note))].join(', ');
-  return { tone: 'note', text: t('encodings', { count: encodings.count, names }), paths };
+  return {
+    tone: fact === 'encodings' ? 'note' : 'warn',
+    text: t(fact, { count: encodings.count, names }),
+    paths,
+  };
 }
 
 function skipNotes(

@@ -36,6 +36,7 @@ export const declareEncoding = z.strictObject({
 });
 export type DeclareEncoding = z.output<typeof declareEncoding>;
 
-export const otherEncodings = z
-  .object({ count: z.int(), listed: z.array(z.object({ path: z.string(), encoding })) })
-  .describe('The values that a plan writes to paths with another encoding than UTF-8');
+export const listedEncodings = z.object({
+  count: z.int(),
+  listed: z.array(z.object({ path: z.string(), encoding })),
+});

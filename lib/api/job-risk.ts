@@ -70,6 +70,7 @@ function hasWarnings(plan: JobView): boolean {
     plan.recentlyWritten?.count ?? 0,
     plan.quotas.length,
     plan.quotasLeft?.length ?? 0,
+    plan.encodingsLeft?.count ?? 0,
     plan.oversized?.count ?? 0,
     plan.lockout.length,
     plan.certainty?.reasons.length ?? 0,

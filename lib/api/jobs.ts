@@ -7,7 +7,7 @@ import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, epochMs, hexId, znodePath } from './common';
 import { substitution } from './comparisons';
 import { jobKinds } from './job-kinds';
-import { encoding, otherEncodings } from './encodings';
+import { encoding, listedEncodings } from './encodings';
 import { childSkipReason, irreversibleReason, skippedZnode } from './job-reasons';
 import { childAge } from './job-requests';
 import { workSpeed } from './speed';
@@ -267,7 +267,10 @@ export const jobView = z.object({
       listed: z.array(z.object({ path: z.string(), count: z.int() })),
     })
     .optional(),
-  encodings: otherEncodings.optional(),
+  /** The values that are written to paths with another encoding than UTF-8. */
+  encodings: listedEncodings.optional(),
+  /** For a copy or move: the new paths at which another encoding is declared, each with that of its source. */
+  encodingsLeft: listedEncodings.optional(),
   /** For a replacement: the values in which the new text gets quotes or escapes. */
   escapedCount: z.int().optional(),
   /** For a sync or a replacement: values that an application will not read as they were typed. The advice says what it reads. */

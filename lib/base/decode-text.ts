@@ -24,7 +24,22 @@ export function decodeAs(bytes: Uint8Array, encoding: Encoding): string | null {
 }
 
 /** Also returns null for binary data that happens to be valid in the encoding. */
-export function textIn(bytes: Uint8Array, encoding: Encoding): string | null {
+export function readableIn(bytes: Uint8Array, encoding: Encoding): string | null {
   const text = decodeAs(bytes, encoding);
   return text !== null && isReadable(text) ? text : null;
 }
+
+/**
+ * Whether a value with another declared encoding is valid UTF-8 with an East Asian word. Most such values are valid GBK
+ * too, so declaring a folder with both kinds would let an edit mix the two. This chooses no encoding: a person must.
+ */
+export function isInDoubt(bytes: Uint8Array, declared: Encoding): boolean {
+  if (declared === 'utf-8') return false;
+  const startsThree = (at: number): boolean =>
+    bytes[at]! >> 4 === 0xe && bytes[at + 1]! >> 6 === 2 && bytes[at + 2]! >> 6 === 2;
+  return bytes.some((_, at) => startsThree(at) && startsThree(at + 3)) && decodeAs(bytes, 'utf-8') !== null;
+}
+
+/** Returns the text of a value in its declared encoding, or null if it has none. */
+export const textIn = (bytes: Uint8Array, declared: Encoding): string | null =>
+  isInDoubt(bytes, declared) ? null : readableIn(bytes, declared);

@@ -1,11 +1,12 @@
 import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import type { DeclareEncoding } from '@/lib/api/encodings';
 import type { Encoding } from '@/lib/base/encodings';
 import { encodingFinder, type EncodingAt } from '@/lib/data/values/encodings';
 import { codecOf, utf8Codec, type TextCodec } from '@/lib/data/values/text-codec';
 import { api, apiQuery } from './api';
 import { readValuesAgain } from './outdated-values';
+import { nodeKey } from './tree-keys';
 
 /** The encodings that are declared for a cluster's subtrees, which all users share. A znode's response has its own. */
 
@@ -23,6 +24,23 @@ export function useEncodingAt(cluster: string): EncodingAt | null {
 export function useShownEncoding(cluster: string, path: string): Encoding | null {
   const { data, errorUpdateCount } = useDeclarations(cluster);
   return data === undefined && errorUpdateCount === 0 ? null : encodingFinder(data?.paths ?? [])(path);
+}
+
+/**
+ * For a review: reads the declarations again, because no watch reports that another user has changed them. Returns false
+ * until `used` is known to be current, and meanwhile has the znode read again, whose draft then follows.
+ */
+export function useIsCurrentEncoding(cluster: string, path: string, used: Encoding): boolean {
+  const client = useQueryClient();
+  const { data, isFetchedAfterMount, isError } = useQuery({
+    ...encodingsQuery(cluster),
+    refetchOnMount: 'always',
+  });
+  const isOutdated = isFetchedAfterMount && !isError && encodingFinder(data?.paths ?? [])(path) !== used;
+  useEffect(() => {
+    if (isOutdated) void client.invalidateQueries({ queryKey: nodeKey(cluster, path) });
+  }, [isOutdated, client, cluster, path]);
+  return isFetchedAfterMount && !isOutdated;
 }
 
 /** Null until the encoder has loaded. */

@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { toLegacy } from '../support/legacy-encodings';
 import { otherClient } from '../support/other-client';
@@ -33,6 +34,40 @@ test('a user opens a GBK value, keeps GBK for its folder, and fixes a word', asy
         .toEqual(['北京', '订单生产环境']);
     });
     expect((await client.getData(path)).value.data).toEqual(toLegacy('订单生产环境', 'gbk'));
+  } finally {
+    await client.close();
+    await scene.stop();
+  }
+});
+
+test('a save uses a declaration that was made meanwhile, or an encoding that was only chosen', async () => {
+  const scene = await setScene();
+  const writer = scene.writers.apache;
+  const client = otherClient(scene.members.apache.port);
+  const save = async (page: Page, path: string): Promise<void> => {
+    await page.keyboard.press('Control+s');
+    const review = page.getByRole('dialog', { name: `Save ${path.slice(1)}?` });
+    await review.getByText('Encoding: GBK').waitFor();
+    await review.getByRole('button', { name: 'Save', exact: true }).click();
+    await page.getByText('Saved as version 2').waitFor();
+    expect((await client.getData(path)).value.data).toEqual(toLegacy('生产', 'gbk'));
+  };
+  try {
+    for (const path of ['/late', '/chosen']) await writer.create(path);
+    await writer.set('/late', Buffer.from('staging'));
+    await writer.set('/chosen', toLegacy('测试', 'gbk'));
+    await inTree(scene, 'apache', '/late', async (page) => {
+      await replaceValue(page, '/late', '生产');
+      const url = new URL('/api/clusters/apache/encodings', page.url()).href;
+      expect((await page.request.put(url, { data: { path: '/late', encoding: 'gbk' } })).status()).toBe(200);
+      await save(page, '/late');
+    });
+    await inTree(scene, 'apache', '/chosen', async (page) => {
+      await page.getByRole('button', { name: 'GBK 测试' }).click();
+      await valueText(page, '/chosen').getByText('测试').waitFor();
+      await replaceValue(page, '/chosen', '生产');
+      await save(page, '/chosen');
+    });
   } finally {
     await client.close();
     await scene.stop();

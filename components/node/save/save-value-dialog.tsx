@@ -18,6 +18,7 @@ import type { ZnodeIdentity } from '@/lib/data/editing/edit';
 import { toBase64 } from '@/lib/data/values/bytes';
 import { nodeName } from '@/lib/protocol/path';
 import type { DraftKey } from '@/lib/queries/draft-store';
+import { useIsCurrentEncoding } from '@/lib/queries/encodings';
 import { useCreateNode, useSetData } from '@/lib/queries/znodes';
 import { setCommands } from '@/lib/shell/changes';
 import { decodingOf, type Draft } from '../value/draft';
@@ -74,7 +75,10 @@ export function SaveValueDialog(props: SaveValueDialogProps) {
   const { path } = draft;
   const write: IntendedWrite =
     node === null ? { op: 'create', path, acl: props.acl ?? undefined } : { op: 'set', path };
-  const advice = useAdvice(props.cluster.id, [write], [syntaxInputOf(draft)]);
+  const loaded = useAdvice(props.cluster.id, [write], [syntaxInputOf(draft)]);
+  // A deleted znode cannot be read again.
+  const isCurrent = useIsCurrentEncoding(props.cluster.id, path, draft.encoding) || node === null;
+  const advice = { ...loaded, isPending: loaded.isPending || !isCurrent, key: loaded.key + draft.encoding };
   if (prepared === null) return null;
   const isBusy = save.isBusy || prepared.draft !== draft || prepared.node !== node;
   return <Review {...props} {...prepared.review} save={{ ...save, isBusy }} advice={advice} />;

@@ -107,11 +107,20 @@ const set: CommandHandler = async (context, args) => {
   const wanted = versionOf(args, 2);
   const { node, ...expected } = await expectedOf(context, path, 'version', wanted);
   const encoding = node?.encoding ?? (await encodingAt(context, path));
-  const after = args.flags.has('b')
-    ? valueToSet(args)
-    : await encoded(context, args.operands[1] ?? '', encoding);
-  const body = { path, data: toBase64(after), ...expected };
   const before = typeof node?.data === 'string' ? fromBase64(node.data) : undefined;
+  const text = args.flags.has('b') ? null : (args.operands[1] ?? '');
+  if (before !== undefined && /\P{ASCII}/u.test(text ?? '')) {
+    const { isPlainlyUndecoded } = await import('@/lib/data/values/undecoded');
+    const href = pagePaths.tree(context.cluster.id, path);
+    if (isPlainlyUndecoded(before, encoding))
+      throw new TerminalRefusal({
+        note: 'overUndecoded',
+        values: { encoding: encodingName(encoding) },
+        href,
+      });
+  }
+  const after = text === null ? valueToSet(args) : await encoded(context, text, encoding);
+  const body = { path, data: toBase64(after), ...expected };
   const reason = await consent(
     context,
     warns(await review(context, { op: 'set', path }, { path, before, after, encoding })),

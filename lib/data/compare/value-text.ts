@@ -1,5 +1,5 @@
 import { isAscii, isUtf8 } from 'node:buffer';
-import { decodeAs } from '@/lib/base/decode-text';
+import { decodeAs, isInDoubt } from '@/lib/base/decode-text';
 import type { Encoding } from '@/lib/base/encodings';
 import { readsAsUtf8 } from '@/lib/data/values/reads-as-utf8';
 import { mayBePacked, unpackSync } from '@/lib/data/values/unpack';
@@ -33,7 +33,12 @@ export function valueText(data: Uint8Array | null, encoding: Encoding): ValueTex
   if (data === null) return null;
   const isLikeUtf8 = readsAsUtf8(data, encoding);
   const whole = isLikeUtf8 ? utf8TextOf(data) : decodeAs(data, encoding);
-  if (whole === null || hasControlCharacter(whole) || (!isLikeUtf8 && isPacked(data))) return null;
+  if (
+    whole === null ||
+    hasControlCharacter(whole) ||
+    (!isLikeUtf8 && (isPacked(data) || isInDoubt(data, encoding)))
+  )
+    return null;
   const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
   return { mark, text: whole.slice(mark.length), isAscii: isLikeUtf8 && isAscii(data) };
 }

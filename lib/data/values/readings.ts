@@ -1,4 +1,4 @@
-import { textIn } from '@/lib/base/decode-text';
+import { readableIn } from '@/lib/base/decode-text';
 import { encodings, type Encoding } from '@/lib/base/encodings';
 
 /** Shows bytes in each encoding in which they are text, so that a person can choose. Nothing here decides. */
@@ -37,7 +37,7 @@ export function readingsOf(bytes: Uint8Array, language: string): Reading[] {
   const [, ...usual] = byLanguage.find(([tags]) => tags.test(language)) ?? [];
   const seen = new Set<string>();
   return [...new Set<Encoding>(['utf-8', ...usual, ...encodings])].flatMap((encoding) => {
-    const text = textIn(bytes, encoding);
+    const text = readableIn(bytes, encoding);
     // The decoders map some unassigned bytes to control characters, and a reversed byte order mark to U+FFFE.
     if (text === null || seen.has(text) || /[\x80-\x9f\ufffe\uffff]/.test(text)) return [];
     seen.add(text);

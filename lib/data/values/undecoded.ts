@@ -1,4 +1,4 @@
-import { textIn } from '@/lib/base/decode-text';
+import { readableIn, textIn } from '@/lib/base/decode-text';
 import type { Encoding } from '@/lib/base/encodings';
 import { looksLikeNumber } from './numbers';
 import { mayHaveForm } from './read';
@@ -8,7 +8,7 @@ import { mayBePacked } from './unpack';
 export function isPlainlyUndecoded(bytes: Uint8Array, encoding: Encoding): boolean {
   if (textIn(bytes, encoding) !== null || mayBePacked(bytes) || looksLikeNumber(bytes)) return false;
   // Windows-1252 has a character for every byte, so this only excludes control characters.
-  return textIn(bytes, 'windows-1252') !== null || !mayHaveForm(bytes);
+  return readableIn(bytes, 'windows-1252') !== null || !mayHaveForm(bytes);
 }
 
 /** Whether the bytes would read differently in another encoding. */

@@ -279,6 +279,8 @@ export const jobs = {
   },
   encodings:
     'The declared encoding of {count, plural, one {# written value} other {# written values}} is {names}.',
+  encodingsLeft:
+    '{count, plural, one {# value stays} other {# values stay}} in {names}, but the new path has another encoding. Declare {names} there.',
   lacks: '{encoding} has no {character}',
   convertedToUtf8:
     '{count, plural, one {# value is} other {# values are}} converted to UTF-8. If your application reads another encoding, declare it for the path first.',

@@ -5,6 +5,9 @@ export const encoding = {
   binary: 'binary',
   not: 'not {encoding}',
   none: 'This value is not text in any encoding',
+  unsure: '{encoding} or UTF-8?',
+  inDoubt:
+    '{encoding} is declared here, but this value is also valid UTF-8. Choose the encoding that shows it correctly.',
   undecoded: 'This value is not {encoding} text. Choose the encoding that shows it correctly.',
   more: 'More',
   chosen: 'Read as {encoding}, in this browser only.',

@@ -92,6 +92,8 @@ export const terminal = {
       'These {bytes, number} bytes are not {encoding} text. Show them with get -b or get -x, or decode them in the tree.',
     readIn: 'Read as {encoding}.',
     writtenIn: 'The text is encoded in {encoding}.',
+    overUndecoded:
+      'The current value cannot be read as {encoding}, so nothing was written. Choose its encoding in the tree, or use set -b.',
     lacked: '{encoding} has no character {character}. Nothing was written.',
     cut: 'Showing {shown, number} of {total, number} characters.',
     some: 'Showing {shown, number} of {total, number} children.',

@@ -262,6 +262,8 @@ export const jobs: Translation<typeof source> = {
     unknown: '配置了 enforceQuota=true 的服务器会拒绝超出的部分，控制台无法确认是否已配置。',
   },
   encodings: '要写入的节点中，{count, number} 个已声明编码为 {names}。',
+  encodingsLeft:
+    '{count, number} 个节点的数据仍是 {names} 编码，与新路径的编码不同。请为新路径声明 {names}。',
   lacks: '{encoding} 无法表示 {character}',
   convertedToUtf8:
     '{count, number} 个节点的数据会转为 UTF-8 写入。如果应用按其他编码读取，请先为该路径声明编码。',

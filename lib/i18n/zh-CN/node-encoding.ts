@@ -8,6 +8,8 @@ export const encoding: Translation<typeof source> = {
   binary: '二进制',
   not: '非 {encoding}',
   none: '任何编码都无法将此数据读作文本',
+  unsure: '{encoding} 还是 UTF-8？',
+  inDoubt: '此路径已声明为 {encoding}，但该数据也是有效的 UTF-8。请选择能正确显示的编码。',
   undecoded: '数据不是 {encoding} 文本，请选择能正确显示的编码。',
   more: '更多',
   chosen: '已按 {encoding} 读取，仅对当前浏览器生效。',

@@ -91,6 +91,7 @@ export const terminal: Translation<typeof source> = {
       '数据（{bytes, number} 字节）不是 {encoding} 文本。可用 get -b 或 get -x 查看，或在数据树中解析。',
     readIn: '已按 {encoding} 编码读取。',
     writtenIn: '文本采用 {encoding} 编码。',
+    overUndecoded: '当前数据无法按 {encoding} 读取，未写入任何数据。请先在节点树中选择编码，或使用 set -b。',
     lacked: '{encoding} 编码无法表示字符 {character}，未写入任何数据。',
     cut: '共 {total, number} 个字符，显示 {shown, number} 个。',
     some: '共 {total, number} 个子节点，显示 {shown, number} 个。',

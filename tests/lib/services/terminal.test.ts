@@ -279,4 +279,9 @@ test('get, set and create use the declared encoding', async () => {
   expect([await ann('set /legacy 😀'), await ann('create /legacy/a 😀')]).toEqual(['(lacked)', '(lacked)']);
   expect(await hexAt('/legacy')).toBe('cfb5cdb3');
   expect(await ann('set -b /legacy /w==\nget /legacy')).toBe('(changed)\n(binary)');
+  await ann('create /undeclared\nset -b /undeclared tqm1pQ==');
+  expect([await ann('set /undeclared 订单'), await hexAt('/undeclared')]).toEqual([
+    '(overUndecoded)',
+    'b6a9b5a5',
+  ]);
 });

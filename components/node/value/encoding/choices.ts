@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { useDisplay } from '@/components/ui/display';
+import { useReadingLanguage } from '@/components/ui/file-encoding';
 import type { Encoding } from '@/lib/base/encodings';
 import { ruleFinder } from '@/lib/data/values/path-rules';
 import { readingsOf, type Reading } from '@/lib/data/values/readings';
@@ -7,10 +7,8 @@ import { parentPath } from '@/lib/protocol/path';
 import type { ShownValue } from '../use-value-draft';
 import { isDefaultEncoding } from './state';
 
-/** The pages are in two languages, so a Japanese user's language is only known from the browser. */
 export function useReadings(bytes: Uint8Array): readonly Reading[] {
-  const { locale } = useDisplay();
-  const language = locale === 'zh-CN' ? locale : navigator.language;
+  const language = useReadingLanguage();
   return useMemo(() => readingsOf(bytes, language), [bytes, language]);
 }
 

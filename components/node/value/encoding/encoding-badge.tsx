@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Menu } from '@/components/ui/menu';
-import { decodeAs } from '@/lib/base/decode-text';
+import { decodeAs, isInDoubt } from '@/lib/base/decode-text';
 import { encodingName } from '@/lib/base/encodings';
 import { namedEncodingOf } from '../open-value';
 import type { ShownValue } from '../use-value-draft';
@@ -18,13 +18,17 @@ export function EncodingBadge({ value }: { readonly value: ShownValue }) {
   const { encoding } = open.codec;
   const named = open.text === null ? null : namedEncodingOf(open);
   const isText = open.text !== null && !open.isUndecoded;
-  const isValid = useMemo(() => isText || decodeAs(open.inner, encoding) !== null, [isText, open, encoding]);
+  const unread = useMemo(() => {
+    if (isText) return 'binary';
+    if (isInDoubt(open.inner, encoding)) return 'unsure';
+    return decodeAs(open.inner, encoding) === null ? 'not' : 'binary';
+  }, [isText, open, encoding]);
   if (named === null && isText) return null;
   const name = encodingName(encoding);
   const trigger = (
     <button type="button" title={t('choose')} className="flex min-h-6 items-center rounded-base">
       <Badge tone={named === null ? 'neutral' : 'accent'}>
-        {named !== null ? name : isValid ? t('binary') : t('not', { encoding: name })}
+        {named !== null ? name : t(unread, { encoding: name })}
         <ChevronDown aria-hidden size={12} />
       </Badge>
     </button>

@@ -7,6 +7,7 @@ import { Button } from '@/components/ui/button';
 import { Menu } from '@/components/ui/menu';
 import { useReadablePath } from '@/components/ui/readable-path';
 import { ReadingList } from '@/components/ui/reading-list';
+import { isInDoubt } from '@/lib/base/decode-text';
 import { encodingName, keepsAscii, type Encoding } from '@/lib/base/encodings';
 import { startsWithUtf16Mark } from '@/lib/data/values/bytes';
 import { useDeclarations } from '@/lib/queries/encodings';
@@ -66,7 +67,11 @@ function Readings({
   return (
     <section aria-label={t('title')} className="border-b border-line bg-sunken px-1 py-1.5">
       <div className="flex items-center gap-2 pl-2">
-        <p className="grow text-sm">{t('undecoded', { encoding: encodingName(codec.encoding) })}</p>
+        <p className="grow text-sm">
+          {t(isInDoubt(inner, codec.encoding) ? 'inDoubt' : 'undecoded', {
+            encoding: encodingName(codec.encoding),
+          })}
+        </p>
         <Menu
           align="end"
           trigger={

@@ -5,7 +5,7 @@ import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { MenuChoice, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { useReadablePath } from '@/components/ui/readable-path';
-import { textIn } from '@/lib/base/decode-text';
+import { readableIn } from '@/lib/base/decode-text';
 import { encodingName, encodings, type Encoding } from '@/lib/base/encodings';
 import { ruleFinder } from '@/lib/data/values/path-rules';
 import { useDeclarations } from '@/lib/queries/encodings';
@@ -21,9 +21,9 @@ export function EncodingItems({ value }: { readonly value: ShownValue }) {
   const readings = useReadings(inner);
   // Readings list each text once. Here every valid encoding can be chosen, as for an ASCII value in a GBK folder.
   const offered = useMemo(() => {
-    const starts = new Map(readings.map(({ encoding, start }) => [textIn(inner, encoding), start]));
+    const starts = new Map(readings.map(({ encoding, start }) => [readableIn(inner, encoding), start]));
     return [...new Set([...readings.map(({ encoding }) => encoding), ...encodings])].flatMap((encoding) => {
-      const text = textIn(inner, encoding);
+      const text = readableIn(inner, encoding);
       return text === null ? [] : [{ encoding, start: starts.get(text) }];
     });
   }, [inner, readings]);

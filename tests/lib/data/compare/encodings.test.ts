@@ -143,7 +143,8 @@ test('the same text in two declared encodings is equal, and the same bytes need 
   const text = '# 数据源\na: 1';
   expect(isSameValue(gbk(text), utf8(text), rulesIn(fromGbk))).toBe(true);
   expect(isSameValue(gbk(text), utf8(text), rulesIn(undeclared))).toBe(false);
-  expect(isSameValue(utf8('测试'), utf8('测试'), rulesIn(toGbk))).toBe(false);
+  // 模式 in GBK is also valid UTF-8.
+  expect(isSameValue(raw('\xc4\xa3\xca\xbd'), raw('\xc4\xa3\xca\xbd'), rulesIn(toGbk))).toBe(false);
   expect(isSameValue(gbk('测试'), gbk('测试'), rulesIn(toGbk))).toBe(true);
   expect(isSameValue(gbk('{"a":"誠","b":1}'), gbk('{"b": 1, "a": "誠"}'), rulesIn(inGbk))).toBe(true);
   const difference = { left: '测试', right: '生产' };

@@ -161,7 +161,8 @@ test('a secret stays hidden if its name is garbled by a missing or wrong encodin
   const shown = [];
   for (const path of Object.keys(values))
     shown.push((await assistant.call('read', { path })).data.value.untrustedText);
-  expect(shown).toEqual(['…', '…', 'pool=20\nhost=db.example\n密码=…\n', '…']);
+  const hidden = text.replace(secret, '…');
+  expect(shown).toEqual(['…', '…', hidden, hidden]);
   for (const path of ['/mixed', '/gbk'])
     expect((await assistant.call('search', { path, text: secret.slice(0, 4) })).data.results).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import 'server-only';
+import { isAscii, isUtf8 } from 'node:buffer';
 import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequestOf } from '@/lib/api/jobs';
@@ -6,7 +7,7 @@ import { unknownAcl } from '@/lib/data/acls/new-acls';
 import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules, type RuleOptions } from '@/lib/data/compare/rules';
-import { hasDeclarations } from '@/lib/data/compare/side-encodings';
+import { hasDeclarations, pairEncodingsOf, type PairEncodings } from '@/lib/data/compare/side-encodings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { absolutePath } from '@/lib/protocol/path';
 import type { Comparison } from '../../compare/comparison';
@@ -120,6 +121,19 @@ function withOrigin(item: NewItem, row: DifferenceRow, run: Comparison): NewItem
   return { ...item, args: { ...item.args, syncedFrom } };
 }
 
+/** The target may only lack its declaration. A masked value counts whatever it holds, so that the count reveals nothing. */
+function noteConversion(
+  plan: PlanBuilder,
+  row: DifferenceRow,
+  { lines }: ZnodeSyncPlan,
+  { left, right }: PairEncodings,
+): void {
+  const data = lines[0]?.data;
+  if (left === right || right !== 'utf-8' || !data) return;
+  if (row.isMasked || (!isAscii(data) && isUtf8(data)))
+    plan.facts.convertedToUtf8 = (plan.facts.convertedToUtf8 ?? 0) + 1;
+}
+
 /** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
 async function* rowsOf(found: FoundList, is: ComparisonList): AsyncGenerator<DifferenceRow[]> {
   const isBackwards = is === 'right';
@@ -151,6 +165,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   });
   plan.keptCounters = request.counters ?? (isRestore ? 'all' : copiedCounters);
   const { found } = run.pairs;
+  const encodingsAt = pairEncodingsOf(rules.sides);
   const target = await ConditionalItems.of(cluster.id, plan);
   const counters = new SyncCounters(run.side('left'), request.path, plan);
   const add = async (items: readonly NewItem[]): Promise<void> => target.add(await counters.addTo(items));
@@ -192,6 +207,7 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
             row.isMasked ? undefined : syncPlan?.lack,
           );
         if (syncPlan === null) continue;
+        noteConversion(plan, row, syncPlan, encodingsAt(row.path));
         const oldData = syncPlan.lines[0]?.op === 'set' ? sidesAt(found, row).right?.data : undefined;
         page.items.push(
           ...syncPlan.lines.map((line) => ({

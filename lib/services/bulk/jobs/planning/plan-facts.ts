@@ -106,9 +106,8 @@ export class PlanFacts {
     for (const path of paths) list(this.facts.lost, { path, why });
   }
 
-  protected noteEncoding(path: string, encoding: Encoding): void {
-    if (encoding === 'utf-8') return;
-    const total = (this.facts.encodings ??= { count: 0, listed: [] });
+  noteEncoding(fact: 'encodings' | 'encodingsLeft', path: string, encoding: Encoding): void {
+    const total = (this.facts[fact] ??= { count: 0, listed: [] });
     total.count += 1;
     list(total.listed, { path, encoding });
   }

@@ -210,7 +210,8 @@ export class PlanBuilder extends PlanFacts {
     this.noteItem(item, found, seq);
     if (given.data?.length) {
       const formats = this.formats.get(cluster)!;
-      this.noteEncoding(path, formats.encodingAt(path));
+      const encoding = formats.encodingAt(path);
+      if (encoding !== 'utf-8') this.noteEncoding('encodings', path, encoding);
       await formats.note(given);
     }
     this.quotas.grow(item, bytes, stage);

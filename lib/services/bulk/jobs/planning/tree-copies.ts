@@ -7,6 +7,8 @@ import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import type { EncodingAt } from '@/lib/data/values/encodings';
+import { encodingsOf } from '@/lib/services/core/clusters/encodings';
 import { expiringKindOf } from '../checks/item-checks';
 import type { ItemArgs } from '../items/item';
 import { zxidsOf, type PlanBuilder } from './plan';
@@ -18,12 +20,16 @@ export class TreeCopies {
   private readonly recentFrom = clock.now() - recentMinutes * 60_000;
   private isEstablished = false;
 
+  private readonly encodings: Readonly<Record<'source' | 'target', EncodingAt>>;
+
   private constructor(
     private readonly source: ClusterSettings,
     private readonly target: ClusterSettings,
     private readonly acls: Readonly<Record<'source' | 'target', PlannedAcls>>,
     private readonly plan: PlanBuilder,
-  ) {}
+  ) {
+    this.encodings = { source: encodingsOf(source), target: encodingsOf(target) };
+  }
 
   static async of(source: ClusterSettings, target: ClusterSettings, plan: PlanBuilder): Promise<TreeCopies> {
     const acls = {
@@ -78,6 +84,8 @@ export class TreeCopies {
     } as const;
     if ((await plan.addFound(item)) === null) return false;
     if (plan.quotas.hasQuota(source.id, path)) plan.noteQuotaLeft(path);
+    const encoding = this.encodings.source(path);
+    if (bytes > 0 && encoding !== this.encodings.target(at)) plan.noteEncoding('encodingsLeft', at, encoding);
     plan.facts.bytes += bytes;
     if (this.isRecentlyWritten(stat)) plan.noteRecentWrite(path, recentMinutes);
     if (stat.numChildren === 0) plan.closeParent(target.id, at);

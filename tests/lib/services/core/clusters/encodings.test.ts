@@ -1,14 +1,18 @@
 import { beforeAll, expect, test } from 'vitest';
 import * as declarations from '@/app/api/clusters/[cluster]/encodings/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as one from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
+import type { JobView } from '@/lib/api/jobs';
 import type { SearchView } from '@/lib/api/searches';
 import { openAcl } from '@/lib/protocol/data';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { decodedPreview } from '@/lib/services/history/changes/decoded-values';
 import { compare, listed, tree } from '../../../../support/comparisons';
-import { callRoute, cluster } from '../../../../support/console-host';
+import { callRoute, cluster, type BodyOf } from '../../../../support/console-host';
 import { toLegacy } from '../../../../support/legacy-encodings';
 import { asUser, rulesWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
@@ -100,4 +104,40 @@ test('a search and a comparison count the undecoded values that are not masked, 
 test('the history shows a change in the declared encoding', async () => {
   const preview = await decodedPreview(findCluster('c'), '/legacy/a', gbk('测试'), gbk('生产'));
   expect(preview).toMatchObject({ before: '测试', after: '生产' });
+});
+
+async function planned(body: BodyOf<typeof jobs.POST>): Promise<JobView> {
+  const params = { id: (await callRoute(jobs.POST, 'POST', 'c', { headers: ann, body })).body.id };
+  return until('the plan ends', async () => {
+    const view = (await callRoute(job.GET, 'GET', 'c', { headers: ann, params })).body as JobView;
+    return view.state === 'planning' ? undefined : view;
+  });
+}
+
+test('Replace mixes no GBK into the UTF-8 values of a folder that has both', async () => {
+  const values = { '/legacy/utf8': Buffer.from('订单 staging'), '/legacy/gbk': gbk('订单 staging') };
+  const znodes = [];
+  for (const [path, data] of Object.entries(values)) {
+    await scene.client.create(path, data, openAcl, 'persistent');
+    znodes.push({ path, version: 0, czxid: formatZxid((await scene.client.exists(path)).value!.czxid) });
+  }
+  const view = await planned({ kind: 'replaceText', text: 'staging', replacement: '生产', znodes });
+  expect([view.ops.set, view.left]).toEqual([1, [{ path: '/legacy/utf8', why: 'otherEncoding' }]]);
+});
+
+test('a move and a sync say when values leave their declaration', async () => {
+  await declare('/from', 'gbk');
+  await scene.client.create('/from', null, openAcl, 'persistent');
+  await scene.client.create('/from/city', gbk('北京'), openAcl, 'persistent');
+  await scene.client.create('/from/port', Buffer.from('80'), openAcl, 'persistent');
+  const move = (to: string) =>
+    planned({ kind: 'moveTree', from: { cluster: 'c', paths: ['/from/city'] }, to, into: false });
+  expect((await move('/moved')).encodingsLeft).toEqual({
+    count: 1,
+    listed: [{ path: '/moved', encoding: 'gbk' }],
+  });
+  expect((await move('/legacy/moved')).encodingsLeft).toBeUndefined();
+  const { id } = await compare({ left: tree('c', '/from'), right: tree('c', '/to') }, ann, 'c');
+  const sync = await planned({ kind: 'bringOver', path: '/to', comparison: id, lists: ['left'], paths: [] });
+  expect([sync.ops.create, sync.convertedToUtf8]).toEqual([3, 1]);
 });
