@@ -67,7 +67,7 @@ test('an export as properties is readable, and the page names the znodes that it
   expect((await saved).suggestedFilename()).toBe('local-orders.properties');
   expect(await readFile(await (await saved).path(), 'utf8')).toContain('\nname=订单\n');
   const omitted = page.getByRole('list', { name: 'The file omits 1 znode:' });
-  expect(await omitted.textContent()).toBe('not UTF-8 text/orders/logo');
+  expect(await omitted.textContent()).toBe('binary, or not in its declared encoding/orders/logo');
   expect(faults).toEqual([]);
   await close();
 });
