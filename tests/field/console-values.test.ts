@@ -144,6 +144,7 @@ const values: Readonly<Record<string, readonly [shown: readonly string[], sought
 
 test.each(Object.entries(values))('%s', async (name, [shown, sought]) => {
   await create(`/${name}`, stored(name));
+  if (name === 'value-gbk') await ask('encodings', { path: `/${name}`, encoding: 'gbk' }, 'PUT');
   await read(`/${name}`, async (page) => {
     await expectShown(page, `/${name}`, shown);
     if (name === 'value-trailing-space')

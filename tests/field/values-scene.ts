@@ -21,9 +21,9 @@ afterAll(async () => {
   await running?.stop();
 });
 
-export async function ask<Reply>(resource: string, body?: object): Promise<Reply> {
+export async function ask<Reply>(resource: string, body?: object, method = 'POST'): Promise<Reply> {
   const reply = await fetch(`${running.url}/api/clusters/${cluster}/${resource}`, {
-    ...(body && { method: 'POST', body: JSON.stringify(body) }),
+    ...(body && { method, body: JSON.stringify(body) }),
     headers: { origin: running.url, 'content-type': 'application/json' },
   });
   expect(reply.status, resource).toBe(200);

@@ -79,3 +79,13 @@ test('compare refuses a file that is not UTF-8 until --encoding names its encodi
     stderr: expect.stringMatching(/Use one of utf-8, gbk/),
   });
 });
+
+test('compare reads the values of each side as --value-encoding says', () => {
+  const bytes = path.join(small, 'bytes.yaml');
+  const text = path.join(small, 'text.yaml');
+  writeFileSync(bytes, 'city: !!binary sbG+qQ==\n');
+  writeFileSync(text, 'city: 北京\n');
+  const statusWith = (...args: string[]) => spawnSync(script, ['compare', bytes, text, ...args]).status;
+  const given = ['gbk,utf-8', 'big5,utf-8', 'gbk,gbk', 'gbk'];
+  expect([statusWith(), ...given.map((one) => statusWith('--value-encoding', one))]).toEqual([1, 0, 1, 2, 2]);
+});
