@@ -1,9 +1,9 @@
-/** Reports an error that a caller's listener threw. */
+/** Reports an error that a caller's listener threw, or a recipe's warning. */
 export type FaultReport = (error: unknown) => void;
 
 export const warnOf: FaultReport = (error) => {
   const shown = error instanceof Error ? error : new Error(String(error));
-  process.emitWarning(`A listener of the ZooKeeper client failed: ${shown.message}`, {
+  process.emitWarning(`The ZooKeeper client, or one of its listeners, reports: ${shown.message}`, {
     detail: shown.stack ?? '',
   });
 };

@@ -101,7 +101,11 @@ export class OutputFile {
   }
 
   private async writeDraft(draft: string, chunks: Chunks): Promise<void> {
-    await using handle = await open(draft, 'wx', this.options.mode).catch((error) => this.fail(error));
+    // Another thread could create the file after a signal's cleanup.
+    this.attempt(() => fs.closeSync(fs.openSync(draft, 'wx', this.options.mode | 0o600)));
+    await using handle = await open(draft, 'r+').catch((error) => this.fail(error));
+    const lent = 0o600 & ~this.options.mode;
+    if (lent !== 0) await handle.chmod((await handle.stat()).mode & 0o777 & ~lent);
     await this.fill(handle, chunks);
     await handle.sync().catch((error) => this.fail(error));
   }

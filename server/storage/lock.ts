@@ -134,6 +134,12 @@ export function lockHolder(folder: string): LockHolder | null {
   return holderOf(readOwner(file), file);
 }
 
+/** For a process that was killed, perhaps while it took the lock. */
+export function removeLockDrafts(folder: string, pid: number): void {
+  for (const name of attempt(() => fs.readdirSync(folder)) ?? [])
+    if (name.startsWith(`${lockName}.${pid}-`)) fs.rmSync(path.join(folder, name), { force: true });
+}
+
 /**
  * Locks `folder`, or throws an error that names the owner. Calls `warn` if it takes over a lock that it cannot check.
  * `zkServer stop` ends the holder only if that is a server.
@@ -145,7 +151,7 @@ export function lockFolder(
 ): FolderLock {
   const file = path.join(folder, lockName);
   const token = randomUUID();
-  const draft = `${file}.${token}`;
+  const draft = `${file}.${process.pid}-${token}`;
   const presence = announcePresence(token);
   try {
     const mine: Owner = {

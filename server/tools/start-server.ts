@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { onInterrupt } from '@/lib/command/interrupt';
 import { attempt } from '@/server/runtime/proc-files';
-import { lockHolder } from '@/server/storage/lock';
+import { lockHolder, removeLockDrafts } from '@/server/storage/lock';
 import { inUseText } from './folder-refusal';
 import { folderUse, usersOf } from './folder-use';
 import { sharedPidFile } from './other-server';
@@ -67,13 +67,18 @@ async function followStart(
   const waitFor = async (isReached: () => boolean): Promise<void> => {
     while (isAlive(child) && Date.now() < stopMs && !isReached()) await delay(pollMs);
   };
+  const kill = (): void => {
+    child.kill('SIGKILL');
+    for (const folder of [files.dataDir, files.dataLogDir])
+      removeLockDrafts(path.join(folder, 'version-2'), pid);
+  };
   {
     // Without its pid file, the server must not outlive this command.
-    using _ = onInterrupt(() => child.kill('SIGKILL'));
+    using _ = onInterrupt(kill);
     await waitFor(() => lockOwner(files) === pid);
     const owner = lockOwner(files) ?? pid;
     if (owner !== pid) {
-      child.kill('SIGKILL');
+      kill();
       return failure(`already running as process ${owner}.`);
     }
     const reason = isAlive(child) ? writePid(files, pid) : null;

@@ -8,6 +8,7 @@ import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { readArchiveState } from '@/lib/archive/state';
 import { accountNameMax, isAccountName } from '@/lib/api/account-rules';
+import { catchSignals, onInterrupt } from '@/lib/command/interrupt';
 import { print, printError } from '@/lib/command/output';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
@@ -146,6 +147,8 @@ export async function withAccounts<T>(
   const by = systemUser();
   becomeOwnerOfAccounts(dataDir);
   warnIfReplaced(dataDir);
+  // SQLite removes its temporary files only when the database is closed.
+  catchSignals();
   using db = (() => {
     try {
       return openCliAccounts(dataDir, options);
@@ -154,6 +157,7 @@ export async function withAccounts<T>(
       throw new StartupError(`The accounts in ${dataDir} cannot be opened (${code || message}).`, { cause });
     }
   })();
+  using _ = onInterrupt(() => db.close());
   const audit = new Audit(db, defaultAudit);
   const note = (what: string, name: string): void => {
     audit.note({

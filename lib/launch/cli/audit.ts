@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { Command } from 'commander';
 import { Audit } from '@/lib/access/accounts/audit';
 import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
+import { catchSignals } from '@/lib/command/interrupt';
 import { print, printError } from '@/lib/command/output';
 import { StartupError } from '../startup-error';
 import { collect, command, readCliConfig, type CliContext } from './accounts';
@@ -26,6 +27,8 @@ function verifyAudit(context: CliContext, options: Options): void {
   const { dataDir } = readCliConfig(context, options);
   if (statSync(accountsFile(dataDir), { throwIfNoEntry: false }) === undefined)
     throw new StartupError(`${dataDir} has no audit log. Name the console's data folder with --data.`);
+  // SQLite removes its temporary files only when the database is closed.
+  catchSignals();
   using db = openAccounts(dataDir);
   const { lines, first, last, fault } = new Audit(db).check(options.has);
   if (fault === null && lines === 0)

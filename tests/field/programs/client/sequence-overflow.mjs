@@ -51,8 +51,10 @@ await check('one candidate leads at a time after the counter came to its end', a
   let most = 0;
   const eye = await client(port);
   const candidacies = [];
+  const warnings = [];
   for (let n = 0; n < 4; n += 1) {
-    const election = new kit.LeaderElection(await client(port), '/election', `host-${n}`);
+    const own = await client(port, { onListenerFault: (error) => warnings.push(error.message) });
+    const election = new kit.LeaderElection(own, '/election', `host-${n}`);
     const candidacy = election.stand(
       (signal) =>
         new Promise((resolve) => {
@@ -69,4 +71,5 @@ await check('one candidate leads at a time after the counter came to its end', a
   await candidacies[0].end();
   await sleep(2_000);
   if (most > 1) wrong(`${most} candidates lead at a time`);
+  if (!warnings.some((text) => text.includes('use another path'))) wrong('no candidate was warned');
 });
