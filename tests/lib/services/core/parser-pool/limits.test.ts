@@ -123,5 +123,7 @@ test('kills a parser that times out and uses a new one for the next value', asyn
   expect(await late).toEqual({ exceeded: 'takes more than 20 s' });
   vi.useRealTimers();
   for (const child of started) child.kill('SIGCONT');
-  expect(await decode()).toEqual({ value: { text: 'text', form: 'utf-8', packings: ['gzip'] } });
+  expect(await decode()).toEqual({
+    value: { text: 'text', form: 'utf-8', packings: ['gzip'], isUndecoded: false, isWithheld: false },
+  });
 });
