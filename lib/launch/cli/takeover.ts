@@ -6,6 +6,7 @@ import {
   removeTakeoverRequest,
   writeTakeoverRequest,
 } from '@/lib/archive/takeover-request';
+import { catchSignals } from '@/lib/command/interrupt';
 import { print } from '@/lib/command/output';
 import { filesAt } from '../archive/capture';
 import { lockDataFolder } from '../data-folder';
@@ -30,6 +31,8 @@ export function takeoverCommand(context: CliContext): Command {
 }
 
 function isRunning(dataDir: string): boolean {
+  // Taking the lock writes a temporary file.
+  catchSignals();
   try {
     lockDataFolder(dataDir)();
     return false;
