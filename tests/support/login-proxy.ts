@@ -28,7 +28,12 @@ export async function startLoginProxy({ port, target }: LoginProxyOptions): Prom
   let person: { readonly name: string; readonly groups: string } | null = null;
   const gate = createServer((_request, response) => {
     const headers =
-      person === null ? {} : { 'x-auth-request-user': person.name, 'x-auth-request-groups': person.groups };
+      person === null
+        ? {}
+        : {
+            'x-auth-request-user': Buffer.from(person.name).toString('latin1'),
+            'x-auth-request-groups': person.groups,
+          };
     response.writeHead(202, headers).end();
   });
   await new Promise<void>((resolve) => gate.listen(0, '127.0.0.1', resolve));
