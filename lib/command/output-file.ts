@@ -102,8 +102,12 @@ export class OutputFile {
 
   private async writeDraft(draft: string, chunks: Chunks): Promise<void> {
     // Another thread could create the file after a signal's cleanup.
-    this.attempt(() => fs.closeSync(fs.openSync(draft, 'wx', this.options.mode | 0o600)));
+    const created = this.attempt(() => fs.openSync(draft, 'wx', this.options.mode | 0o600));
+    using _ = { [Symbol.dispose]: () => fs.closeSync(created) };
     await using handle = await open(draft, 'r+').catch((error) => this.fail(error));
+    // In a shared folder, another user could have put their own file or a link there.
+    const { ino } = await handle.stat({ bigint: true });
+    if (ino !== fs.fstatSync(created, { bigint: true }).ino) this.fail(new Error('its draft was replaced'));
     const lent = 0o600 & ~this.options.mode;
     if (lent !== 0) await handle.chmod((await handle.stat()).mode & 0o777 & ~lent);
     await this.fill(handle, chunks);

@@ -152,7 +152,7 @@ export const jobs = {
     binary: 'its value, or the result, is not plain text',
     undecodable: 'its value may contain the text of a rule, but cannot be decoded; edit it by hand',
     encoding: 'the encoding of its value lacks a character of the new text; edit it by hand',
-    otherEncoding: 'a value is not valid in the encoding of its path; open it to choose the encoding',
+    otherEncoding: 'a value may not be in the encoding of its path; open it to choose the encoding',
     packedText: 'its value is packed, so it cannot be converted to the encoding of the target',
     tooLarge: 'its new value would be larger than jute.maxbuffer',
     substitution: 'a substitution cannot be applied exactly',

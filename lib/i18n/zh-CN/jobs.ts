@@ -146,7 +146,7 @@ export const jobs: Translation<typeof source> = {
     escape: '含转义序列，无法精确替换，请手动编辑',
     binary: '数据不是纯文本，或替换后不再是纯文本',
     undecodable: '数据中可能含有规则里的文本，但无法解码，请手动修改',
-    otherEncoding: '数据不符合所在路径的编码，请打开节点选择编码',
+    otherEncoding: '数据可能不是所在路径的编码，请打开节点选择编码',
     packedText: '数据经过压缩，无法转换为目标的编码',
     encoding: '新文本含有原编码无法表示的字符，请手动修改',
     tooLarge: '新值会超过 jute.maxbuffer',
